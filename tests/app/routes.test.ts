@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { toCanonicalPath } from '#app/navigation/canonical-path.ts';
 import { matchRoute, routes } from '#app/routes.ts';
+import { routeGroups } from '#tests/e2e/support/routes.ts';
 
 test.each([
   ['/', '/', {}],
@@ -42,4 +43,11 @@ test('a path is recognised with a query, a hash or index.html, and without its t
   }
   expect(toCanonicalPath('/index.html')).toBe('/');
   expect(toCanonicalPath('')).toBe('/');
+});
+
+test('the browser tests visit every route', () => {
+  const urls = routeGroups.flatMap(([{ paths }]) => paths);
+  const visitedRoutes = urls.map((url) => matchRoute(`/${url.replace(/\?.*/, '')}`)?.route.path);
+  // `undefined` is for the URL that matches no route.
+  expect(new Set(visitedRoutes)).toEqual(new Set([...routes.map(({ path }) => path), undefined]));
 });

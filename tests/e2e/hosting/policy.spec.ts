@@ -5,13 +5,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { matchRoute, routes } from '#app/routes.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import { thisVersion } from '../support/builds.ts';
 import { gradeCard, openReview } from '../support/learner.ts';
 import { findHorizontalOverflow } from '../support/overflow.ts';
-import { routePaths } from '../support/routes.ts';
-import { restoreStudiedWeeks, seedStudiedWeeks } from '../support/studied-weeks.ts';
+import { routeGroups } from '../support/routes.ts';
+import { seedStudiedWeeks } from '../support/studied-weeks.ts';
 import { allowServiceWorker } from '#tests/e2e/support/hold-service-worker.ts';
 import { collectPageErrors } from '#tests/e2e/support/page-errors.ts';
 
@@ -54,58 +53,55 @@ async function watchMotion(page: Page): Promise<() => Promise<readonly string[]>
     });
 }
 
-test('the end-to-end tests visit every route of the app', () => {
-  const visitedRoutes = routePaths.map((url) => matchRoute(`/${url.replace(/\?.*/, '')}`)?.route.path);
-  // `undefined` is for the URL that matches no route.
-  expect(new Set(visitedRoutes)).toEqual(new Set([...routes.map(({ path }) => path), undefined]));
-});
-
-async function visitEveryRoute(
+async function visitPaths(
   page: Page,
   siteUrl: string,
+  paths: readonly string[],
   checkPage?: (path: string) => Promise<void>,
 ): Promise<void> {
   await page.setViewportSize({ width: 320, height: 568 });
   const errors = await collectPageErrors(page, siteUrl);
   const scripts = collectRequestedScripts(page);
-  for (const path of routePaths) {
+  for (const path of paths) {
     await open(page, path);
     await expect(page.locator('main h1')).toBeVisible();
     await page.waitForLoadState('networkidle');
     expect.soft(await findHorizontalOverflow(page), path).toEqual([]);
     await checkPage?.(path);
   }
-  // `routePaths` includes a URL that doesn't exist, and browsers log its 404 status to the console.
+  // One of the URLs doesn't exist, and browsers log its 404 status to the console.
   expect(errors.filter((message) => !message.includes('status of 404'))).toEqual([]);
-  expect(scripts.size).toBeGreaterThan(routePaths.length / 2);
-  expect(findZodChunks().filter((name) => scripts.has(name))).toEqual([]);
+  expect(scripts.size).toBeGreaterThan(paths.length / 2);
+  const zodChunks = findZodChunks();
+  expect(zodChunks).not.toEqual([]);
+  expect(zodChunks.filter((name) => scripts.has(name))).toEqual([]);
 }
 
-test('on a first visit, no page violates the policy, logs an error, contacts another host or is too wide', ({
-  page,
-  site,
-}) => visitEveryRoute(page, site.url));
+for (const [{ name, paths }, details] of routeGroups) {
+  test(
+    `on a first visit, none of ${name} violates the policy, logs an error, contacts another host or is too wide`,
+    details,
+    ({ page, site }) => visitPaths(page, site.url, paths),
+  );
 
-test('after three weeks of study, every page passes the same checks, and nothing animates with reduced motion', async ({
-  page,
-  site,
-}) => {
-  await seedStudiedWeeks(page, site.url);
-  const tab = await page.context().newPage();
-  await tab.emulateMedia({ reducedMotion: 'reduce' });
-  const listAnimatedElements = await watchMotion(tab);
-  await visitEveryRoute(tab, site.url, async (path) => expect.soft(await listAnimatedElements(), path).toEqual([]));
+  test(
+    `after three weeks of study, ${name} pass the same checks, and nothing animates with reduced motion`,
+    details,
+    async ({ page, site }) => {
+      await seedStudiedWeeks(page, site.url);
+      const tab = await page.context().newPage();
+      await tab.emulateMedia({ reducedMotion: 'reduce' });
+      const listAnimatedElements = await watchMotion(tab);
+      await visitPaths(tab, site.url, paths, async (path) =>
+        expect.soft(await listAnimatedElements(), path).toEqual([]),
+      );
 
-  await openReview(tab);
-  await gradeCard(tab, 'Good');
-  await tab.getByRole('button', { name: 'Card options' }).click();
-  await tab.getByRole('button', { name: 'Edit' }).click();
-  await expect(tab.getByRole('dialog')).toBeVisible();
-  expect(await listAnimatedElements()).toEqual([]);
-});
-
-test('the code that validates a backup is loaded when a backup is restored', async ({ page, site }) => {
-  const scripts = collectRequestedScripts(page);
-  await restoreStudiedWeeks(page, site.url);
-  expect(findZodChunks().some((name) => scripts.has(name))).toBe(true);
-});
+      await openReview(tab);
+      await gradeCard(tab, 'Good');
+      await tab.getByRole('button', { name: 'Card options' }).click();
+      await tab.getByRole('button', { name: 'Edit' }).click();
+      await expect(tab.getByRole('dialog')).toBeVisible();
+      expect(await listAnimatedElements()).toEqual([]);
+    },
+  );
+}

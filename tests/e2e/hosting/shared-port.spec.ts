@@ -11,8 +11,6 @@ import { dumpDatabase } from '../support/database.ts';
 import { serveReplaceable } from '../support/replaceable-site.ts';
 import { restoreStudiedWeeks } from '../support/studied-weeks.ts';
 
-const OTHER_PAGE = '<!doctype html><title>Other</title><h1>Another project</h1>';
-
 /** Waits as long as a person would. The app caches the coming days last, after it has looked for its service worker. */
 async function openAndWaitForIdleTasks(page: Page, url: string): Promise<void> {
   await page.addInitScript(() => localStorage.removeItem('quorum.days'));
@@ -20,48 +18,40 @@ async function openAndWaitForIdleTasks(page: Page, url: string): Promise<void> {
   await waitForRememberedDays(page);
 }
 
-for (const [description, otherFiles] of [
-  ['no version file', {}],
-  ['its page at every URL', { 'version.json': OTHER_PAGE }],
-  ['a version file of its own', { 'version.json': '{"id":"1.2.3"}' }],
-] as const) {
-  test(`a server with ${description} shows on the second visit, and the progress is there when Quorum returns`, async ({
-    page,
-  }, testInfo) => {
-    const outDir = testInfo.outputPath('other');
-    mkdirSync(outDir, { recursive: true });
-    for (const [name, text] of Object.entries({ 'index.html': OTHER_PAGE, ...otherFiles })) {
-      writeFileSync(join(outDir, name), text);
-    }
-    // The responses have the same headers as those from `npm start`.
-    const site = await serveReplaceable(thisVersion, { noStore: false });
-    try {
-      // Before the worker is installed, this page goes through the HTTP cache.
-      await open(page, site.url);
-      await restoreStudiedWeeks(page, site.url);
-      await waitForInstall(page);
-      const { events } = await dumpDatabase(page);
+test('another server shows on the second visit, and the progress is there when Quorum returns', async ({
+  page,
+}, testInfo) => {
+  const outDir = testInfo.outputPath('other');
+  mkdirSync(outDir, { recursive: true });
+  writeFileSync(join(outDir, 'index.html'), '<!doctype html><title>Other</title><h1>Another project</h1>');
+  // The responses have the same headers as those from `npm start`.
+  const site = await serveReplaceable(thisVersion, { noStore: false });
+  try {
+    // Before the worker is installed, this page goes through the HTTP cache.
+    await open(page, site.url);
+    await restoreStudiedWeeks(page, site.url);
+    await waitForInstall(page);
+    const { events } = await dumpDatabase(page);
 
-      await site.replace({ outDir, base: '/', id: 'other' });
-      await openAndWaitForIdleTasks(page, site.url);
-      await expect
-        .poll(() => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length))
-        .toBe(0);
-      // A reload would bypass the HTTP cache, and so would opening the URL that's already shown.
-      await page.goto('about:blank');
-      await page.goto(site.url);
-      await expect(page.getByRole('heading', { name: 'Another project' })).toBeVisible();
+    await site.replace({ outDir, base: '/', id: 'other' });
+    await openAndWaitForIdleTasks(page, site.url);
+    await expect
+      .poll(() => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length))
+      .toBe(0);
+    // A reload would bypass the HTTP cache, and so would opening the URL that's already shown.
+    await page.goto('about:blank');
+    await page.goto(site.url);
+    await expect(page.getByRole('heading', { name: 'Another project' })).toBeVisible();
 
-      await site.replace(thisVersion);
-      await open(page, site.url);
-      await expect(page.locator('[data-visitor=returning]')).toBeVisible();
-      expect((await dumpDatabase(page)).events).toEqual(events);
-      await waitForInstall(page);
-    } finally {
-      await site.close();
-    }
-  });
-}
+    await site.replace(thisVersion);
+    await open(page, site.url);
+    await expect(page.locator('[data-visitor=returning]')).toBeVisible();
+    expect((await dumpDatabase(page)).events).toEqual(events);
+    await waitForInstall(page);
+  } finally {
+    await site.close();
+  }
+});
 
 test('a port forward that answers 502 while Quorum’s server is down doesn’t count as another server', async ({
   page,

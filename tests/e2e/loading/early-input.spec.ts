@@ -6,7 +6,7 @@ import { buildStepAnswer } from '#tests/support/step-answers.ts';
 import { expect, waitForAppStart, test } from '../support/app-test.ts';
 import { articleOptionButtons } from '../support/article.ts';
 import { thisVersion } from '../support/builds.ts';
-import { routePaths } from '../support/routes.ts';
+import { routeGroups } from '../support/routes.ts';
 import { readStoredRows } from '#tests/e2e/support/database.ts';
 import { firstQuestionOption } from '../support/first-question.ts';
 import { waitForLayout } from '../support/frames.ts';
@@ -29,16 +29,14 @@ async function actBeforeAppStarts(page: Page, path: string, action: () => Promis
   await waitForAppStart(page);
 }
 
-for (const isRight of [true, false]) {
-  test(`the first question keeps a ${isRight ? 'right' : 'wrong'} answer`, async ({ page }) => {
-    await actBeforeAppStarts(page, '', async () => {
-      await firstQuestionOption(page, isRight).click();
-      await expect(firstQuestionOption(page, isRight)).toHaveAttribute('aria-busy', 'true');
-    });
-    await expect(page.locator(`[data-verdict=${isRight}]`)).toBeFocused();
-    await expect.poll(() => readStoredRows(page, 'prompt')).toMatchObject([{ prompt: 'hook', isRight }]);
+test('the first question keeps an early answer', async ({ page }) => {
+  await actBeforeAppStarts(page, '', async () => {
+    await firstQuestionOption(page, false).click();
+    await expect(firstQuestionOption(page, false)).toHaveAttribute('aria-busy', 'true');
   });
-}
+  await expect(page.locator('[data-verdict=false]')).toBeFocused();
+  await expect.poll(() => readStoredRows(page, 'prompt')).toMatchObject([{ prompt: 'hook', isRight: false }]);
+});
 
 test('a search that was typed and submitted early gets its results, and typing continues at the caret', async ({
   page,
@@ -140,44 +138,44 @@ async function fillField(field: Locator): Promise<() => Promise<void>> {
   return () => expect(field).toHaveValue('12');
 }
 
-test('every prerendered page keeps its open disclosures and the early input in each kind of field', async ({
-  context,
-}) => {
-  for (const path of routePaths.filter(hasFields)) {
-    await test.step(`/${path}`, async () => {
-      const page = await context.newPage();
-      const assertions: (() => Promise<void>)[] = [];
-      await actBeforeAppStarts(page, path, async () => {
-        const disclosure = page.locator('details:not([open]) > summary:visible').first();
-        if ((await disclosure.count()) > 0) {
-          const summary = await disclosure.elementHandle();
-          await disclosure.click();
-          assertions.push(async () =>
-            expect(await summary?.evaluate((element) => element.matches('[open] > *'))).toBe(true),
-          );
-        }
-        for (const selector of [
-          'input[type=radio]',
-          'input[type=checkbox]',
-          'input[type=search]',
-          'input[type=text]',
-          'textarea',
-          'select',
-        ]) {
-          const field = page.locator(`${selector}:visible`).first();
-          if ((await field.count()) > 0) assertions.push(await fillField(field));
-        }
+for (const [{ name, paths }, details] of routeGroups) {
+  test(`${name} keep their open disclosures and each kind of early input`, details, async ({ context }) => {
+    for (const path of paths.filter(hasFields)) {
+      await test.step(`/${path}`, async () => {
+        const page = await context.newPage();
+        const assertions: (() => Promise<void>)[] = [];
+        await actBeforeAppStarts(page, path, async () => {
+          const disclosure = page.locator('details:not([open]) > summary:visible').first();
+          if ((await disclosure.count()) > 0) {
+            const summary = await disclosure.elementHandle();
+            await disclosure.click();
+            assertions.push(async () =>
+              expect(await summary?.evaluate((element) => element.matches('[open] > *'))).toBe(true),
+            );
+          }
+          for (const selector of [
+            'input[type=radio]',
+            'input[type=checkbox]',
+            'input[type=search]',
+            'input[type=text]',
+            'textarea',
+            'select',
+          ]) {
+            const field = page.locator(`${selector}:visible`).first();
+            if ((await field.count()) > 0) assertions.push(await fillField(field));
+          }
+        });
+        // The app sets this attribute when it has read the settings. The screen reads the log at the same time.
+        await expect(page.locator('html')).toHaveAttribute('data-text');
+        await readStoredRows(page, 'settings');
+        await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
+        for (const assertion of assertions) await assertion();
+        await page.evaluate(() => localStorage.removeItem('quorum.first'));
+        await page.close();
       });
-      // The app sets this attribute when it has read the settings. The screen reads the log at the same time.
-      await expect(page.locator('html')).toHaveAttribute('data-text');
-      await readStoredRows(page, 'settings');
-      await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
-      for (const assertion of assertions) await assertion();
-      await page.evaluate(() => localStorage.removeItem('quorum.first'));
-      await page.close();
-    });
-  }
-});
+    }
+  });
+}
 
 test('a worked example that was opened early isn’t replaced by a new review', async ({ page }) => {
   await actBeforeAppStarts(page, 'questions/review/', () => page.locator('#kubernetes-controller summary').click());

@@ -1,35 +1,42 @@
-/** At least one URL path for each of the app's routes, plus one that doesn't exist. */
-export const routePaths = [
+import { tagWalkCases } from './walk.ts';
+
+/** The pages with the most code of their own, plus a URL that doesn't exist. They have every kind of form field. */
+const mainPaths = [
   '',
+  'learn/5.1/two-machines-is-enough/',
+  'check/5.1/',
+  'review/',
+  'cards/',
+  'cards/import/',
+  'puzzles/charged-or-not/',
+  'lab/',
+  'design/retry/',
+  'you/settings/',
+  'no-such-page/',
+];
+
+const otherPaths = [
   'learn/',
   'learn/records/',
   'learn/records/cut-leader/',
   'learn/5.1/',
   'learn/5.2/',
-  'learn/5.1/two-machines-is-enough/',
   'learn/5.1/two-machines-is-enough/summary/',
   'revise/5.1/',
-  'check/5.1/',
   'quiz/raft/',
   'exam/',
   'practise/',
   'practise/questions/',
   'practise/mixed/',
-  'cards/',
   'cards/cram/',
-  'cards/import/',
   'practise/drills/compare-vectors/',
   'puzzles/',
-  'puzzles/charged-or-not/',
-  'lab/',
   'design/',
-  'design/retry/',
   'design/retry/run/',
   'outages/twilio-2013/',
   'outages/',
   'outages/zalando-2019/',
   'minutes/',
-  'review/',
   'concepts/',
   'concepts/raft/',
   'concepts/raft/explain/',
@@ -44,8 +51,15 @@ export const routePaths = [
   'you/notes/',
   'you/record/',
   'you/finished/',
-  'you/settings/',
   'you/sync/',
   'you/sources/',
-  'no-such-page/',
-] as const;
+];
+
+/** At least one URL path for each of the app's routes, in two groups. The long suite only visits the first. */
+export const routeGroups = tagWalkCases(
+  [
+    { name: 'the main pages', paths: mainPaths },
+    { name: 'the other pages', paths: otherPaths },
+  ],
+  () => ['pages'],
+);

@@ -7,6 +7,7 @@ import { expect, waitForInstall, open, test } from '../support/app-test.ts';
 import { buttonNamed } from '../support/own-cards.ts';
 import { restoreStudiedWeeks } from '../support/studied-weeks.ts';
 import { holdRequests } from '../support/hold-requests.ts';
+import { tagWalkCases } from '../support/walk.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
@@ -94,22 +95,25 @@ test('an iPhone shows the install steps straight away, and shows them again with
   expect(await (await download).failure()).toBeNull();
 });
 
-for (const viewport of [
-  { width: 360, height: 740 },
+const viewports = [
   { width: 390, height: 664 },
-]) {
-  test(`an iPhone that’s ${viewport.height} px tall shows the whole warning before and after the first question`, async ({
-    page,
-  }) => {
-    await page.addInitScript(() => Object.defineProperty(navigator, 'userAgent', { value: 'iPhone' }));
-    await page.setViewportSize(viewport);
-    await open(page, '');
-    await expect(installBanner(page)).toContainText('offline');
-    await expect.poll(() => installBanner(page).evaluate(isUncovered)).toBe(true);
-    await page.locator('main section button').first().tap();
-    await buttonNamed(page, 'Show answer').tap();
-    for (const target of [page.getByRole('link', { name: 'Start the first lesson' }), installBanner(page)]) {
-      await expect.poll(() => target.evaluate(isUncovered)).toBe(true);
-    }
-  });
+  { width: 360, height: 740 },
+];
+for (const [viewport, details] of tagWalkCases(viewports, () => ['iPhone'])) {
+  test(
+    `a ${viewport.height} px tall iPhone shows the whole warning, even after an answer`,
+    details,
+    async ({ page }) => {
+      await page.addInitScript(() => Object.defineProperty(navigator, 'userAgent', { value: 'iPhone' }));
+      await page.setViewportSize(viewport);
+      await open(page, '');
+      await expect(installBanner(page)).toContainText('offline');
+      await expect.poll(() => installBanner(page).evaluate(isUncovered)).toBe(true);
+      await page.locator('main section button').first().tap();
+      await buttonNamed(page, 'Show answer').tap();
+      for (const target of [page.getByRole('link', { name: 'Start the first lesson' }), installBanner(page)]) {
+        await expect.poll(() => target.evaluate(isUncovered)).toBe(true);
+      }
+    },
+  );
 }
