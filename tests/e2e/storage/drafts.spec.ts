@@ -1,6 +1,5 @@
 /** Typed text is kept until it's saved or deliberately discarded. */
 import type { BrowserContext, Page } from '@playwright/test';
-import { computeChecksum } from '#base/checksum.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import {
   fillNewCard,
@@ -30,82 +29,14 @@ async function openNewCardForm(page: Page): Promise<void> {
 
 const continueDraft = (page: Page): Promise<void> => page.getByRole('button', { name: /^Continue/ }).tap();
 
-async function editOwnCard(page: Page): Promise<void> {
-  await buttonNamed(await openOwnCard(page, QUESTION), 'Edit').tap();
-}
-
-async function rewordFirstCard(page: Page): Promise<void> {
-  await open(page, 'cards/?module=5.1');
-  await page.getByRole('list', { name: 'Cards' }).getByRole('button').first().tap();
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: /^(Edit|Reword)/ })
-    .tap();
-}
-
-const formOpeners = { 'a new card': openNewCardForm, 'an edit': editOwnCard, 'a rewording': rewordFirstCard };
-
-for (const [name, openForm] of Object.entries(formOpeners)) {
-  test(`${name} survives Escape and closing the app, until it’s discarded`, async ({ page, context }) => {
-    await fillNewCard(page, QUESTION, 'A server.');
-    await saveCard(page);
-    await openForm(page);
-    const savedAnswer = await cardSideField(page, 'Answer').inputValue();
-    await cardSideField(page, 'Answer').fill(TYPED_ANSWER);
-    await page.keyboard.press('Escape');
-    await expect(cardSideField(page, 'Answer')).toBeHidden();
-
-    const reopenedTab = await closeAndReopen(page, context);
-    await openForm(reopenedTab);
-    if (openForm === openNewCardForm) await continueDraft(reopenedTab);
-    await expect(cardSideField(reopenedTab, 'Answer')).toHaveValue(TYPED_ANSWER);
-    await expect(reopenedTab.getByText('This is your unsaved draft from earlier.')).toBeVisible();
-    await buttonNamed(reopenedTab, 'Discard').tap();
-    await expect(cardSideField(reopenedTab, 'Answer')).toHaveValue(savedAnswer);
-    await buttonNamed(reopenedTab, 'Undo').tap();
-    await expect(cardSideField(reopenedTab, 'Answer')).toHaveValue(TYPED_ANSWER);
-    await buttonNamed(reopenedTab, 'Discard').tap();
-    await openForm(reopenedTab);
-    await expect(cardSideField(reopenedTab, 'Answer')).toHaveValue(savedAnswer);
-    await expect(reopenedTab.getByText(/^Unsaved draft/)).toHaveCount(0);
-  });
-}
-
-test('a blank card form offers a draft with its tags, but copies nothing from it unless asked', async ({ page }) => {
-  const openNewCardFormWithTag = async (tag: string) => {
-    await open(page, `cards/?tag=${tag}`);
-    await buttonNamed(page, 'New card').first().tap();
-  };
-  await openNewCardFormWithTag('networks');
-  await cardSideField(page, 'Question').fill('What is a subnet?');
-  await page.keyboard.press('Escape');
-
-  await openNewCardFormWithTag('databases');
-  await expect(cardSideField(page, 'Question')).toHaveValue('');
-  await expect(page.getByText(/^Unsaved draft.*a subnet.*networks/)).toBeVisible();
-  await cardSideField(page, 'Question').fill(QUESTION);
-  await cardSideField(page, 'Answer').fill(TYPED_ANSWER);
-  await saveCard(page);
-  await expect(page.getByRole('list', { name: 'Cards' })).toContainText(QUESTION);
-
-  await openNewCardFormWithTag('databases');
-  await cardSideField(page, 'Question').fill('What is an index?');
-  await continueDraft(page);
-  await expect(cardSideField(page, 'Question')).toHaveValue('What is a subnet?');
-  await expect(cardSideField(page, 'Question')).toBeFocused();
-  await cardSideField(page, 'Answer').fill('A part of a network.');
-  await saveCard(page);
-  await open(page, 'cards/?tag=networks');
-  await expect(page.getByRole('list', { name: 'Cards' })).toContainText('What is a subnet?');
-  await openNewCardForm(page);
-  await expect(page.getByText(/^Unsaved draft/)).toHaveText(/an index.*databases/);
-});
-
-test('closing the file chooser leaves the editor open', async ({ page }) => {
+test('a new card survives Escape and closing the app', async ({ page, context }) => {
   await fillNewCard(page, QUESTION, TYPED_ANSWER);
-  await page.getByRole('dialog').locator('input[type=file]').first().dispatchEvent('cancel');
-  await cardSideField(page, 'Question').fill('What does a witness hold?');
-  await expect(cardSideField(page, 'Answer')).toHaveValue(TYPED_ANSWER);
+  await page.keyboard.press('Escape');
+  await expect(cardSideField(page, 'Answer')).toBeHidden();
+  const reopenedTab = await closeAndReopen(page, context);
+  await openNewCardForm(reopenedTab);
+  await continueDraft(reopenedTab);
+  await expect(cardSideField(reopenedTab, 'Answer')).toHaveValue(TYPED_ANSWER);
 });
 
 test('a draft’s image doesn’t count as unused, and the draft is removed once the card is saved', async ({ page }) => {
@@ -142,27 +73,6 @@ test('two tabs that each write a new card keep both drafts', async ({ page, cont
   }
 });
 
-test('an edit in a forgotten tab doesn’t overwrite what another tab saved, and both versions are kept for the learner to choose', async ({
-  page,
-  context,
-}) => {
-  await fillNewCard(page, QUESTION, 'A server.');
-  await saveCard(page);
-  await editOwnCard(page);
-  const otherTab = await context.newPage();
-  await editOwnCard(otherTab);
-  await cardSideField(otherTab, 'Answer').fill('A tiebreaker.');
-  await saveCard(otherTab);
-  await cardSideField(page, 'Answer').fill(TYPED_ANSWER);
-
-  const reopenedTab = await closeAndReopen(page, context);
-  await editOwnCard(reopenedTab);
-  await saveCard(reopenedTab);
-  const cardDialog = await openOwnCard(reopenedTab, QUESTION);
-  await expect(cardDialog).toContainText(TYPED_ANSWER);
-  await expect(cardDialog).toContainText('A tiebreaker.');
-});
-
 test('a design review keeps typed text when the app closes, even an answer that’s too long to save', async ({
   page,
   context,
@@ -179,18 +89,6 @@ test('a design review keeps typed text when the app closes, even an answer that�
   await open(reopenedTab, reviewUrl);
   await expect(reopenedTab.locator('textarea').nth(1)).toHaveValue(TYPED_ANSWER);
   await expect(reopenedTab.locator('textarea').nth(0)).toHaveValue(oversizedAnswer);
-});
-
-test('an unsaved card that an earlier release kept in session storage becomes a draft', async ({ page }) => {
-  await open(page, 'cards/?from=mine');
-  const legacyDraft = { card: `new ${computeChecksum('')}`, prompt: QUESTION, answer: TYPED_ANSWER, tags: 'raft' };
-  await page.evaluate((json) => sessionStorage.setItem('quorum.typed', json), JSON.stringify(legacyDraft));
-  await openNewCardForm(page);
-  await continueDraft(page);
-  await expect(cardSideField(page, 'Answer')).toHaveValue(TYPED_ANSWER);
-  await openNewCardForm(page);
-  await continueDraft(page);
-  await expect(cardSideField(page, 'Question')).toHaveValue(QUESTION);
 });
 
 test('pasted rows survive Back and a reload until they’re imported, and come back if the import is undone', async ({

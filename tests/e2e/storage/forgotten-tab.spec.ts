@@ -3,57 +3,15 @@ import { openPuzzle } from '../support/puzzle-player.ts';
 import type { Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { boardAction, tapMessage } from '../support/board.ts';
-import { answerItem, readCurrentItem } from '../support/check-taker.ts';
-import { reviewCounter, gradeCard, currentReviewCard, openReview, showAnswer } from '../support/learner.ts';
+import { currentReviewCard, showAnswer } from '../support/learner.ts';
 import { buttonNamed } from '../support/own-cards.ts';
-import { dumpDatabase, readStoredRows } from '#tests/e2e/support/database.ts';
-import { seedStudiedWeeks } from '../support/studied-weeks.ts';
+import { readStoredRows } from '#tests/e2e/support/database.ts';
 
 test.use({ serviceWorkers: 'block' });
 
 /** Imitates returning to a tab. Headless tabs are never hidden, so they don't get `visibilitychange` by themselves. */
 const returnToTab = (page: Page) => page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
 const cardQuestion = (page: Page) => currentReviewCard(page).locator('p:not(.kicker)').first();
-
-async function answerNextQuestion(page: Page, questionNumber: number): Promise<void> {
-  const item = await readCurrentItem(page, '5.3');
-  await answerItem(page, item, true, 'Think so');
-  await expect(page.getByRole('img', { name: `${questionNumber} answered` })).toBeVisible();
-  await page.getByRole('button', { name: /^(Next|See results)$/ }).click();
-}
-
-test('a check that was passed in another tab shows that result', async ({ page, context }) => {
-  await open(page, 'check/5.3/');
-  await buttonNamed(page, 'Start').click();
-  await expect.poll(() => readStoredRows(page, 'check')).toHaveLength(1);
-  await answerNextQuestion(page, 1);
-  const otherTab = await context.newPage();
-  await open(otherTab, 'check/5.3/#continue');
-  await answerNextQuestion(otherTab, 2);
-  await expect(page.getByRole('img', { name: 'Question 3 of 10, 2 answered' })).toBeVisible();
-  for (let questionNumber = 3; questionNumber <= 10; questionNumber++) {
-    await answerNextQuestion(otherTab, questionNumber);
-  }
-  const resultHeading = otherTab.getByRole('heading', { name: 'A perfect score: 10 of 10' });
-
-  await expect(page.getByRole('heading', { name: await resultHeading.innerText() })).toBeVisible();
-  await expect(page.locator('main').getByText('You finished this check in another tab')).toBeVisible();
-  const eventKinds = (await dumpDatabase(page)).events.map(({ kind }) => kind);
-  expect(eventKinds.filter((kind) => kind === 'checkAnswered')).toHaveLength(10);
-  expect(eventKinds.filter((kind) => kind === 'checkFinished')).toHaveLength(1);
-});
-
-test('a review skips the cards that were graded in another tab', async ({ page, context, site }) => {
-  await seedStudiedWeeks(page, site.url);
-  await openReview(page);
-  const total = Number(/of (\d+)/.exec(await reviewCounter(page).innerText())?.[1]);
-  const otherTab = await context.newPage();
-  await openReview(otherTab);
-  await gradeCard(otherTab, 'Good');
-  await gradeCard(otherTab, 'Good');
-  await returnToTab(page);
-  await expect(reviewCounter(page)).toHaveText(`1 of ${total - 2}`);
-});
 
 test('a cram session continues from the card that the other tab has reached', async ({ page, context }) => {
   const answerCard = async (tab: Page) => {

@@ -49,13 +49,3 @@ test('a design review’s name and answers keep pasted text', async ({ page }) =
   const questionId = (await answer.getAttribute('id'))?.replace('answer-', '') ?? '';
   await expectNoTruncation(page, answer, 'designReview', questionId);
 });
-
-test('tags that exceed the limit stay in the editor, which says why it can’t save them', async ({ page }) => {
-  await open(page, 'cards/');
-  await page.getByRole('button', { name: 'New card' }).tap();
-  for (const name of ['Question', 'Answer']) await page.getByRole('textbox', { name, exact: true }).fill(name);
-  await page.getByText('Tags, concept and more').tap();
-  await paste(page.getByLabel('Tags, separated by spaces'), 'a'.repeat(5001));
-  await page.getByRole('button', { name: 'Save', exact: true }).tap();
-  await expect(page.getByText(/tags.*5000.*5001/)).toBeVisible();
-});

@@ -8,7 +8,7 @@ import { expect, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
 import { startKillableBrowser } from '../support/killable-browser.ts';
 import { buttonNamed, expectImage, openOwnCard, writeCardWithImage } from '../support/own-cards.ts';
-import { submitSyncAccess, joinSync, syncStatusRegion, syncNow } from '../support/syncing.ts';
+import { joinSync, syncStatusRegion } from '../support/syncing.ts';
 
 test.use({ serviceWorkers: 'block' });
 
@@ -120,27 +120,6 @@ test('after the browser is killed during an import, the app says so until the le
     await browser.kill();
     await removeProfiles(folder);
   }
-});
-
-test('behind a proxy with a size limit, the image that’s too large is identified and the other one is sent', async ({
-  page,
-  github,
-}) => {
-  // Like nginx, the proxy sends its 413 response without the CORS headers of the server behind it.
-  github.intercept = ({ headers }) =>
-    Number(headers['content-length']) > 1_000_000
-      ? { status: 413, headers: { 'access-control-allow-origin': '' } }
-      : undefined;
-  await open(page, 'cards/import/');
-  await chooseFiles(page, buildDeckFiles(createNoisePng(1, 950, 950), createNoisePng(2, 200, 200)));
-  await buttonNamed(page, 'Import 2 cards').tap();
-  await buttonNamed(page, 'Undo import').waitFor();
-  await submitSyncAccess(page, (await github.newStorage()).access);
-  await expect(syncStatusRegion(page)).toContainText('Quorum will try again soon');
-  expect([...github.repositories.values()].flatMap((files) => [...files.keys()]).join()).toContain('.img');
-  await syncNow(page);
-  await expect(syncStatusRegion(page)).toContainText('1 image seems too large for your storage');
-  await expect(syncStatusRegion(page)).toContainText(/0\.9\sMB.*“Which log 0\?”/);
 });
 
 test('an image whose upload is dropped twice isn’t reported as too large, and is sent by the next sync', async ({

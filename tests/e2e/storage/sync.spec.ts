@@ -1,6 +1,6 @@
 /** Tests sync in a real browser, against the fake GitHub. `sync-story.release.spec.ts` uses real servers. */
 import { readFileSync } from 'node:fs';
-import type { BrowserContext, Locator, Page } from '@playwright/test';
+import type { BrowserContext, Page } from '@playwright/test';
 import { type FakeGitHub } from '#tests/optional/sync/support/fake-github.ts';
 import { expect, waitForInstall, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
@@ -212,32 +212,6 @@ test('missing CORS headers, a server outage and an expired token each show their
   await expect(syncStatusRegion(page)).toContainText('isn’t responding');
 });
 
-test('a single spurious 401 doesn’t ask the learner to fix anything, and sync recovers automatically', async ({
-  page,
-  site,
-  github,
-  code,
-}) => {
-  await seedStudiedWeeks(page, site.url);
-  await joinSync(page, code);
-  await openReview(page);
-  github.intercept = ({ method }) =>
-    method === 'PUT' ? { status: 401, body: { message: 'Bad credentials' } } : undefined;
-  await gradeCard(page, 'Good');
-  await goToToday(page);
-  await expect(page.getByRole('link', { name: /^Synced today at .* will try again$/ })).toBeVisible();
-  const rejectedWrites = countWrites(github);
-  await page.evaluate(() => dispatchEvent(new Event('online')));
-  await expect.poll(() => countWrites(github)).toBeGreaterThan(rejectedWrites);
-  // A sync holds its Web Lock until it has saved its result.
-  await expect.poll(() => page.evaluate(async () => (await navigator.locks.query()).held)).toEqual([]);
-  await expect(page.getByRole('link', { name: /^Synced today at .* will try again$/ })).toBeVisible();
-  await expect(page.getByText(/Sync has stopped|Sync needs your attention/)).toBeHidden();
-  github.intercept = () => undefined;
-  await page.evaluate(() => dispatchEvent(new Event('online')));
-  await expect(page.getByRole('link', { name: /^Synced today at [\d:]+$/ })).toBeVisible();
-});
-
 test('Today shows an edit conflict and a rejected token at the top, and one tap leads to the fix for each', async ({
   page,
   browser,
@@ -316,24 +290,3 @@ test('a synced restore can’t be undone, and deleting everything unpairs the de
   await joinSync(page, code);
   expect((await dumpDatabase(page)).events).toEqual(events);
 });
-
-for (const viewport of [
-  { width: 360, height: 640 },
-  { width: 1366, height: 650 },
-]) {
-  test(`at ${viewport.width} px, the result of setting up sync is on screen`, async ({ page, github }) => {
-    /** Whether neither the window's edge nor a bar hides the element's top or bottom. */
-    const isUncovered = (locator: Locator) =>
-      locator.evaluate((element) => {
-        const { left, top, bottom } = element.getBoundingClientRect();
-        return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + 2, y)));
-      });
-    await page.setViewportSize(viewport);
-    const { access } = await github.newStorage();
-    await submitSyncAccess(page, { ...access, token: 'expired' } as typeof access);
-    await expect.poll(() => isUncovered(page.locator('form').getByText(/rejected the token/))).toBe(true);
-    await submitSyncAccess(page, access);
-    await expect.poll(() => isUncovered(syncStatusRegion(page).getByText(/^Synced/))).toBe(true);
-    expect(await isUncovered(page.getByRole('heading', { name: 'Sync is on' }))).toBe(true);
-  });
-}

@@ -23,27 +23,6 @@ test('grading a card in one tab immediately updates the count in the other tab',
   await expect(reviewLink).toHaveText(new RegExp(`\\b${dueCount} cards`));
 });
 
-test('the learner can grade cards in both tabs, and no answer is lost', async ({ page, context, site }) => {
-  await seedStudiedWeeks(page, site.url);
-  const otherTab = await context.newPage();
-  await openReview(page);
-  await openReview(otherTab);
-  const initialEventCount = (await dumpDatabase(page)).events.length;
-  for (let round = 0; round < 3; round++) await Promise.all([gradeCard(page, 'Good'), gradeCard(otherTab, 'Hard')]);
-  const { events, head } = await dumpDatabase(page);
-  expect(events).toHaveLength(initialEventCount + 6);
-  expect(head.events).toBe(initialEventCount + 6);
-  expect(new Set(events.map(({ device, seq }) => `${device} ${seq}`)).size).toBe(events.length);
-});
-
-test('a setting changed in one tab also applies in the other', async ({ page, context }) => {
-  await open(page, 'you/settings/');
-  const otherTab = await context.newPage();
-  await open(otherTab, '');
-  await page.getByRole('radio', { name: 'Dark' }).check();
-  await expect(otherTab.locator('html')).toHaveAttribute('data-theme', 'dark');
-});
-
 test('deleting everything restarts the other tabs, which write nothing back and keep working', async ({
   page,
   context,

@@ -4,6 +4,7 @@ import { failed } from '#base/result.ts';
 import { imageMarkdown } from '#content/own-cards/card-images.ts';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { syncScreen } from '#optional/sync/screens/sync-screen.tsx';
+import { formatSyncStatus } from '#optional/sync/screens/sync-status-text.ts';
 import { encodeSyncCode, decodeSyncCode } from '#optional/sync/services/sync-code.ts';
 import { syncNeedsAttention } from '#optional/sync/services/sync-status.ts';
 import type { Pairing } from '#optional/sync/worker/pairing.ts';
@@ -158,7 +159,7 @@ const rejections: readonly RemoteError[] = [
 ];
 
 test.each(rejections)('%j is retried once before the learner is alerted, and then daily', async (rejection) => {
-  const { connect, storage, sync, advanceTime } = createDevice();
+  const { connect, storage, sync, advanceTime, clock } = createDevice();
   const { service, timers } = sync;
   /** Checks that exactly one timer is set, for `ms`, then fires it and waits for the sync to finish. */
   const runOnlyTimer = async (ms: number) => {
@@ -171,6 +172,7 @@ test.each(rejections)('%j is retried once before the learner is alerted, and the
   storage.error = rejection;
   await service.syncAutomatically();
   expect(syncNeedsAttention(service.state.value)).toBe(false);
+  expect(formatSyncStatus(service.state.value, clock.now())).toMatch(/will try again$/);
   for (const ms of [30_000, DAY_MS]) {
     await runOnlyTimer(ms);
     expect(syncNeedsAttention(service.state.value)).toBe(true);
@@ -318,6 +320,24 @@ test('a stalled image upload gives way to new answers, and is retried', async ()
   for (const fireTimer of [...timers.keys()]) fireTimer();
   await pendingSync;
   expect(service.state.value.worked?.images).toMatchObject({ sent: 1, unsent: 0 });
+});
+
+test('an image that a proxy rejects twice is reported as too large, with its size and its card', async () => {
+  const remote = createMemoryRemote();
+  // Like nginx, the proxy sends its 413 response without CORS headers.
+  const write: Remote['write'] = async (name, ...rest) =>
+    name.endsWith('.img') ? failed({ kind: 'no-cors' }) : remote.write(name, ...rest);
+  const laptop = createDevice({ ...remote, write });
+  const image = await testImage(1, 950, 950);
+  await laptop.images.add([image]);
+  const card = incomingCard({ markup: 'markdown', prompt: 'Which log?', answer: imageMarkdown(image.id) });
+  await importCards(laptop, [card]);
+  await laptop.connect();
+  await laptop.renderSync();
+  await screen.findByText(/will try again soon/);
+  await press('Sync now');
+  await waitForAnnouncement(/1 image seems too large/);
+  await screen.findByText(/0\.9\sMB.*“Which log\?”/);
 });
 
 test('a learner without remote storage is pointed to backups', async () => {

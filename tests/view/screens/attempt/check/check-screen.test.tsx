@@ -373,6 +373,41 @@ test('a past attempt shows each mistake with both answers, the reasons and a lin
   expect(document.activeElement).toBe(screen.getByRole('heading', { level: 1 }));
 });
 
+/** Renders the check again, after an update has given all its questions new IDs. */
+async function renderWithReplacedItems(): Promise<void> {
+  await waitFor(() => expect(services.journal.entries()).toEqual([]));
+  cleanup();
+  const content = fixtureContent((fixture) => {
+    const singleChoiceItems = fixture.items.filter(({ kind }) => kind === 'single');
+    fixture.items = singleChoiceItems.map((item) => ({ ...item, id: `${item.id}-again` }));
+  });
+  await renderScreen(checkScreen, { module: '9.1' }, { ...services, content });
+}
+
+test('a passed attempt keeps its score after its questions are replaced, and says that they were', async () => {
+  await openCheck();
+  await completeCheck(0);
+  await screen.findByRole('heading', { name: /10 of 10/ });
+  await renderWithReplacedItems();
+  await screen.findByRole('heading', { name: /10 of 10/ });
+  followHashLink(/has been replaced/);
+  await screen.findByRole('heading', { name: /has been replaced/ });
+});
+
+test('an open attempt gets substitutes for replaced questions, so it can still be passed after a miss', async () => {
+  await openCheck();
+  await startCheck();
+  for (let index = 0; index < 10; index++) {
+    if (index === 9) {
+      await renderWithReplacedItems();
+      await screen.findByRole('img', { name: 'Question 10 of 10, 9 answered' });
+    }
+    chooseOption(index === 0 ? WRONG_OPTION : CORRECT_OPTION);
+    await press(/Sure/, index < 9 ? 'Next' : 'See results');
+  }
+  await screen.findByRole('heading', { name: /^Passed.*9 of 10/ });
+});
+
 // Columns: the number of misses, the link to a past answer, its verdict under the new key, and how it was scored.
 test.each([
   [0, /Captain of/, 'Not quite.', 'right'],

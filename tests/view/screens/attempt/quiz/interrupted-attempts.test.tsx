@@ -183,6 +183,18 @@ test.each(['check', 'exam'] as const)('a tab leaves its %s when another tab star
   expect(screen.queryByRole('img', { name: /^Question 3 of / })).toBeNull();
 });
 
+test('a tab follows a check that another tab continues, and then shows its result', async () => {
+  await answer(services, check, [true]);
+  await openPage('check', 'continue');
+  await screen.findByRole('img', { name: /^Question 2 of / });
+  await answer(services, check, [true]);
+  await screen.findByRole('img', { name: 'Question 3 of 10, 2 answered' });
+  await answer(services, check, Array<boolean>(8).fill(true));
+  await screen.findByRole('heading', { name: /10 of 10/ });
+  screen.getAllByText(/finished this check in another tab/);
+  expect(await unwrapValue(services.progress.summary())).toMatchObject({ events: 12 });
+});
+
 test('a quiz that’s going well can be finished after another device’s fail has arrived', async () => {
   const laptop = createLaptop();
   const model = await answer(services, quiz, [true, true, true, true]);

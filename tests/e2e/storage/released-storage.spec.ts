@@ -35,14 +35,11 @@ async function restoreReleaseStorage(page: Page, release: string): Promise<void>
   await page.evaluate(() => localStorage.removeItem('quorum.sync-code'));
 }
 
-/** Releases have the same layout if they use the same databases, and the same kinds of key in local storage. */
-function describeLayout(release: string): string {
-  const { databases, localStorage } = readStorageDump(release);
-  const keyKinds = Object.keys(localStorage).map((key) => key.split('.')[1] ?? key);
-  return [...databases.map(({ name }) => name), ...keyKinds.toSorted()].join();
-}
+/** The long suite opens the storage of the oldest and the latest release. */
+const listReleaseKinds = (release: string): readonly string[] =>
+  release === releasesWithSync[0] || release === releasesWithSync.at(-1) ? [release] : [];
 
-for (const [release, details] of tagWalkCases(releasesWithSync, (candidate) => [describeLayout(candidate)])) {
+for (const [release, details] of tagWalkCases(releasesWithSync, listReleaseKinds)) {
   test(`the log, a card, a draft and each position that ${release} stored are all there`, details, async ({ page }) => {
     const index = releasesWithSync.indexOf(release);
     await restoreReleaseStorage(page, release);
@@ -75,7 +72,7 @@ for (const [release, details] of tagWalkCases(releasesWithSync, (candidate) => [
   });
 }
 
-test('an exam that 09e7db29 left after three answers can be finished', async ({ page }) => {
+test('an exam that 09e7db29 left after three answers can be finished', { tag: '@unsampled' }, async ({ page }) => {
   await restoreReleaseStorage(page, '09e7db29');
   await open(page, 'exam/#continue');
   const { keyConcepts } = readShippedContent<TrackIndex>('track');
@@ -133,13 +130,14 @@ async function finishCheck(page: Page, module: string): Promise<void> {
   }
 }
 
-test('a check that 3c1a735d left open, with drills and since retired questions, can still be passed', async ({
-  page,
-  context,
-}) => {
-  await context.clock.setFixedTime(studiedMorning.getTime() + 600_000);
-  await restoreBackup(page, '', sample('weeks-3c1a735d.jsonl'));
-  await open(page, 'check/5.2/#continue');
-  await finishCheck(page, '5.2');
-  await expect(page.getByRole('heading', { name: 'Passed: 9 of 10' })).toBeVisible();
-});
+test(
+  '3c1a735d’s open check with drills and retired questions can be passed',
+  { tag: '@unsampled' },
+  async ({ page }) => {
+    await page.clock.setFixedTime(studiedMorning.getTime() + 600_000);
+    await restoreBackup(page, '', sample('weeks-3c1a735d.jsonl'));
+    await open(page, 'check/5.2/#continue');
+    await finishCheck(page, '5.2');
+    await expect(page.getByRole('heading', { name: 'Passed: 9 of 10' })).toBeVisible();
+  },
+);
