@@ -5,7 +5,7 @@ import type { RowsByKind, SubjectKind } from '#study/progress/projections/rows.t
 import { hasWritingContent, type WritingKind, type WritingRow } from '#study/progress/writing/writing.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import { parseBackup } from './backup-text.ts';
-import { validateEvent } from '../validation/event-schema.ts';
+import { validateEvent } from '#device/storage/validation/event-schema.ts';
 
 type GetRows = <Kind extends SubjectKind>(kind: Kind) => readonly RowsByKind[Kind][];
 

@@ -5,8 +5,8 @@
 import { failed, ok, type Result } from '#base/result.ts';
 import { readBackupText, type BackupFileError } from './backup-file.ts';
 import { parseBackup, type SkippedBackupLine } from './backup-text.ts';
-import { validateEvent } from '../validation/event-schema.ts';
-import type { MergeReport, ProgressStore, StorageError } from '../progress-store.ts';
+import { validateEvent } from '#device/storage/validation/event-schema.ts';
+import type { MergeReport, ProgressStore, StorageError } from '#device/storage/progress-store.ts';
 
 export interface RestoreReport extends MergeReport {
   /** The skipped lines, in file order. */

@@ -7,7 +7,7 @@ import { openDB, type IDBPDatabase } from 'idb';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import type { Connection, ProgressSchema } from './schema.ts';
 import { withFreezeRetry } from './frozen-page.ts';
-import { unpackBatches } from '../log/log-batches.ts';
+import { unpackBatches } from '#device/storage/log/log-batches.ts';
 
 /**
  * Runs `read` on the database, whatever its version. Returns `undefined` if `read` fails, which most likely means that

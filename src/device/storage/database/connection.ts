@@ -2,9 +2,9 @@
 import { failed, type Result } from '#base/result.ts';
 import { openDatabase, type DatabaseDependencies, type OnClosed } from './database.ts';
 import type { Connection } from './schema.ts';
-import { toStorageError, toUpdateError } from '../errors.ts';
+import { toStorageError, toUpdateError } from '#device/storage/errors.ts';
 import { withFreezeRetry } from './frozen-page.ts';
-import type { StorageError } from '../progress-store.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 
 export interface SharedConnection {
   /**

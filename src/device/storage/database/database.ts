@@ -7,8 +7,8 @@ import { failed, ok, type Result } from '#base/result.ts';
 import { projectionVersion } from '#study/progress/projections/projection-version.ts';
 import { abortTransaction } from './abort.ts';
 import { databaseVersion, PROJECTIONS_PER_SCHEMA, SCHEMA_VERSION } from './database-version.ts';
-import { toStorageError, toUpdateError } from '../errors.ts';
-import type { StorageError } from '../progress-store.ts';
+import { toStorageError, toUpdateError } from '#device/storage/errors.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Connection, LogHead, ProgressSchema, UpgradeTransaction } from './schema.ts';
 
 export interface UpgradeRequest {

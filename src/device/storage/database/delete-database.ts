@@ -1,7 +1,7 @@
 import { deleteDB } from 'idb';
 import { failed, ok, type Result } from '#base/result.ts';
-import { toStorageError } from '../errors.ts';
-import type { StorageError } from '../progress-store.ts';
+import { toStorageError } from '#device/storage/errors.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 
 /**
  * Unlike a transaction, this needs neither free space nor an upgraded database. It waits for every connection to close,

@@ -4,7 +4,7 @@ import { readAnyVersion } from './any-version.ts';
 import type { SharedConnection } from './connection.ts';
 import { createLogHead } from './database.ts';
 import { deleteDatabase } from './delete-database.ts';
-import type { StorageError } from '../progress-store.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Connection } from './schema.ts';
 import { inWriteTransaction } from './transaction.ts';
 

@@ -2,7 +2,7 @@
 import type { DBSchema, IDBPTransaction } from 'idb';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import type { UpgradeTransaction } from './schema.ts';
-import { packBatches } from '../log/packing.ts';
+import { packBatches } from '#device/storage/log/packing.ts';
 import { requestEach } from './transaction.ts';
 
 /** Schema 1 stored events individually, instead of in batches. */

@@ -10,7 +10,7 @@ import type { DBSchema, IDBPDatabase, IDBPTransaction, StoreNames } from 'idb';
 import type { LogEnd } from '#study/progress/log/log-end.ts';
 import type { RowsByKind, Subject, SubjectKind } from '#study/progress/projections/rows.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
-import type { LogBatch } from '../log/log-batches.ts';
+import type { LogBatch } from '#device/storage/log/log-batches.ts';
 
 export interface StoredRow {
   readonly subject: Subject;

@@ -1,8 +1,8 @@
 import { failed, ok } from '#base/result.ts';
 import { openOrUpgrade, type DatabaseDependencies, type UpgradeReply, type UpgradeRequest } from './database.ts';
-import { toStorageError } from '../errors.ts';
+import { toStorageError } from '#device/storage/errors.ts';
 import { migrate } from './migrations.ts';
-import { rebuildProjections } from '../rows/rebuild.ts';
+import { rebuildProjections } from '#device/storage/rows/rebuild.ts';
 
 /**
  * Brings an older database up to date in two transactions: the upgrade, and then the rebuild of its rows. If this is

@@ -14,7 +14,7 @@ import { MAX_IMAGE_BYTES } from '#content/own-cards/card-images.ts';
 import { MAX_BACKUP_BYTES } from '#study/progress/log/log-limits.ts';
 import { type CardImage, imageFileName, parseImageFile } from './image-file.ts';
 import type { ImageSizes } from './image-store.ts';
-import { listZipFiles } from '../encoding/zip-entries.ts';
+import { listZipFiles } from '#device/storage/encoding/zip-entries.ts';
 
 const IMAGE_FOLDER = 'pictures/';
 

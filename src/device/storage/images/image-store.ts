@@ -5,12 +5,12 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import { failed, ok, type Result } from '#base/result.ts';
 import { MAX_TOTAL_IMAGE_BYTES, MAX_IMAGE_COUNT } from '#content/own-cards/card-images.ts';
-import { deleteDatabase } from '../database/delete-database.ts';
-import { toStorageError } from '../errors.ts';
-import { withFreezeRetry } from '../database/frozen-page.ts';
+import { deleteDatabase } from '#device/storage/database/delete-database.ts';
+import { toStorageError } from '#device/storage/errors.ts';
+import { withFreezeRetry } from '#device/storage/database/frozen-page.ts';
 import type { CardImage } from './image-file.ts';
 import { throwIfInterrupted } from '#device/page-freeze/interruptible.ts';
-import type { StorageError } from '../progress-store.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
 
 /**
  * `too-many-images` has the totals that the device would end up with, which exceed `MAX_IMAGE_COUNT` or

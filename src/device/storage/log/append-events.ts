@@ -13,8 +13,8 @@ import type { SubjectKind } from '#study/progress/projections/rows.ts';
 import { getEventSubjects } from '#study/progress/projections/subjects.ts';
 import type { MemoryModel } from '#study/scheduling/memory.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
-import { loadMemoryModel } from '../rows/memory-model.ts';
-import type { Connection } from '../database/schema.ts';
+import { loadMemoryModel } from '#device/storage/rows/memory-model.ts';
+import type { Connection } from '#device/storage/database/schema.ts';
 import { unpackBatches } from './log-batches.ts';
 import { packBatches, splitIntoChunks } from './packing.ts';
 import {
@@ -23,9 +23,9 @@ import {
   updateRow,
   updateSortedRows,
   collectSubjectKinds,
-} from '../rows/update-rows.ts';
-import type { StorageError } from '../progress-store.ts';
-import { requestEach, inWriteTransaction, type WriteTransaction } from '../database/transaction.ts';
+} from '#device/storage/rows/update-rows.ts';
+import type { StorageError } from '#device/storage/progress-store.ts';
+import { requestEach, inWriteTransaction, type WriteTransaction } from '#device/storage/database/transaction.ts';
 
 export interface AppendResult {
   /** The events for the caller's bodies, without any clock corrections that were written before them. */

@@ -4,9 +4,9 @@ import { sortEvents } from '#study/progress/log/event-order.ts';
 import { replayCardHistory } from '#study/progress/memory/replay-history.ts';
 import type { Subject } from '#study/progress/projections/rows.ts';
 import type { CardHistory } from '#study/scheduling/card-history.ts';
-import { loadMemoryModel } from '../rows/memory-model.ts';
+import { loadMemoryModel } from '#device/storage/rows/memory-model.ts';
 import { readClockCorrections, readSubjectEvents } from './packing.ts';
-import type { Connection } from '../database/schema.ts';
+import type { Connection } from '#device/storage/database/schema.ts';
 
 /** Computes each card's history by replaying its events, all in one read transaction. */
 export async function readCardHistories(

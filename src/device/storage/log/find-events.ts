@@ -1,6 +1,6 @@
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { readLogInSlices } from './log-slices.ts';
-import type { Connection } from '../database/schema.ts';
+import type { Connection } from '#device/storage/database/schema.ts';
 
 /** How many of the newest events are scanned batch by batch, before falling back to reading the whole log. */
 const MAX_RECENT_EVENTS = 1000;

@@ -2,11 +2,11 @@
 import { openDB } from 'idb';
 import { failed, ok } from '#base/result.ts';
 import { sortEvents } from '#study/progress/log/event-order.ts';
-import { toStorageError } from '../errors.ts';
+import { toStorageError } from '#device/storage/errors.ts';
 import { unpackBatches } from './log-batches.ts';
-import type { ProgressStore } from '../progress-store.ts';
-import { readRowsOfKind } from '../rows/rows-of-kind.ts';
-import type { Connection, ProgressSchema } from '../database/schema.ts';
+import type { ProgressStore } from '#device/storage/progress-store.ts';
+import { readRowsOfKind } from '#device/storage/rows/rows-of-kind.ts';
+import type { Connection, ProgressSchema } from '#device/storage/database/schema.ts';
 
 export type LogReader = Pick<ProgressStore, 'rows' | 'events'>;
 

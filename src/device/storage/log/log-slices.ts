@@ -1,7 +1,7 @@
 /** Reads the log in many short transactions, so that saving a grade never waits for more than one of them. */
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { unpackBatches, type LogBatch } from './log-batches.ts';
-import type { Connection } from '../database/schema.ts';
+import type { Connection } from '#device/storage/database/schema.ts';
 
 /**
  * A batch can hold anything from one event to a hundred, so the number of batches in each slice is adjusted towards

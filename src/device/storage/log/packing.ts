@@ -10,7 +10,7 @@ import type { Subject } from '#study/progress/projections/rows.ts';
 import { isKnownEvent, parseSubject, getEventSubjects } from '#study/progress/projections/subjects.ts';
 import { dayStartMs } from '#study/scheduling/study-day.ts';
 import { unpackBatches, type LogBatch } from './log-batches.ts';
-import type { Transaction } from '../database/transaction.ts';
+import type { Transaction } from '#device/storage/database/transaction.ts';
 
 /** A hundred events take about 30 KB. Chromium stores values over 64 KB in separate files, which is much slower. */
 const EVENTS_PER_BATCH = 100;

@@ -15,17 +15,22 @@ import { replayLog, type ReplayedRows } from '#study/progress/projections/replay
 import type { Subject, SubjectKind } from '#study/progress/projections/rows.ts';
 import { isKnownEvent, getEventSubjects } from '#study/progress/projections/subjects.ts';
 import type { MemoryModel } from '#study/scheduling/memory.ts';
-import { unpackBatches } from '../log/log-batches.ts';
-import { readLogInSlices } from '../log/log-slices.ts';
-import { loadMemoryModel } from '../rows/memory-model.ts';
+import { unpackBatches } from '#device/storage/log/log-batches.ts';
+import { readLogInSlices } from '#device/storage/log/log-slices.ts';
+import { loadMemoryModel } from '#device/storage/rows/memory-model.ts';
 import { updateMergeMarks } from './merge-marks.ts';
 import { mergeRecentEvents } from './merge-recent.ts';
-import { packBatches } from '../log/packing.ts';
-import type { MergeError, MergeReport } from '../progress-store.ts';
-import { collectSubjectKinds, toStoredRow } from '../rows/update-rows.ts';
-import type { Connection, LogHead } from '../database/schema.ts';
-import { allSubjectKinds } from '../rows/subject-kinds.ts';
-import { getNativeStore, writeMany, inWriteTransaction, type WriteTransaction } from '../database/transaction.ts';
+import { packBatches } from '#device/storage/log/packing.ts';
+import type { MergeError, MergeReport } from '#device/storage/progress-store.ts';
+import { collectSubjectKinds, toStoredRow } from '#device/storage/rows/update-rows.ts';
+import type { Connection, LogHead } from '#device/storage/database/schema.ts';
+import { allSubjectKinds } from '#device/storage/rows/subject-kinds.ts';
+import {
+  getNativeStore,
+  writeMany,
+  inWriteTransaction,
+  type WriteTransaction,
+} from '#device/storage/database/transaction.ts';
 
 export interface MergeEventsResult {
   readonly report: MergeReport;
@@ -33,7 +38,7 @@ export interface MergeEventsResult {
   readonly kinds: ReadonlySet<SubjectKind>;
 }
 
-export interface MergeOptions {
+interface MergeOptions {
   readonly newToken: () => string;
   /** Called with the progress, from 0 to 1. */
   readonly onProgress?: ((fraction: number) => void) | undefined;
@@ -85,7 +90,7 @@ export async function mergeEvents(
 }
 
 /** Returns all the events in the log, and the head as it was just before they were read. */
-export async function readLogWithHead(
+async function readLogWithHead(
   connection: Connection,
 ): Promise<{ readonly head: LogHead; readonly storedEvents: readonly LogEvent[] }> {
   const head = await connection.get('meta', 'head');
@@ -140,7 +145,7 @@ export function selectNewEvents(
  * just before `storedEvents` was read. Returns `null` if the log has changed in any other way, or if one of the
  * appended events is a clock correction.
  */
-export async function readEventsAppendedSince(
+async function readEventsAppendedSince(
   transaction: WriteTransaction,
   previousHead: LogHead,
   head: LogHead,

@@ -4,7 +4,7 @@
  * merge can tell if another has happened in the meantime.
  */
 import type { LogEvent } from '#study/progress/log/event.ts';
-import type { LogHead, MergeMarks } from '../database/schema.ts';
+import type { LogHead, MergeMarks } from '#device/storage/database/schema.ts';
 
 /**
  * The head is read each time the learner grades a card, so it has to stay small. With more devices than this, we drop

@@ -11,12 +11,12 @@ import { replaySubject } from '#study/progress/projections/replay.ts';
 import type { Subject, SubjectKind } from '#study/progress/projections/rows.ts';
 import { isKnownEvent, parseSubject, getEventSubjects } from '#study/progress/projections/subjects.ts';
 import type { MemoryModel } from '#study/scheduling/memory.ts';
-import { unpackBatches, type LogBatch } from '../log/log-batches.ts';
+import { unpackBatches, type LogBatch } from '#device/storage/log/log-batches.ts';
 import { areAllEventsNew, updateMergeMarks } from './merge-marks.ts';
-import { readClockCorrections, readSubjectEvents, packBatches } from '../log/packing.ts';
-import { groupBySubject, collectSubjectKinds, putRow, updateRow } from '../rows/update-rows.ts';
-import type { Connection } from '../database/schema.ts';
-import { inWriteTransaction, requestEach, type WriteTransaction } from '../database/transaction.ts';
+import { readClockCorrections, readSubjectEvents, packBatches } from '#device/storage/log/packing.ts';
+import { groupBySubject, collectSubjectKinds, putRow, updateRow } from '#device/storage/rows/update-rows.ts';
+import type { Connection } from '#device/storage/database/schema.ts';
+import { inWriteTransaction, requestEach, type WriteTransaction } from '#device/storage/database/transaction.ts';
 
 /** Beyond these limits, the transaction would block a grade for longer than a full merge does. */
 const MAX_EVENTS = 3000;

@@ -2,12 +2,12 @@
 import { assert } from '#base/assert.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { findClockCorrections, computeNextTick } from '#study/progress/log/event-order.ts';
-import { loadMemoryModel } from '../rows/memory-model.ts';
-import type { Connection } from '../database/schema.ts';
-import { unpackBatches, type LogBatch } from '../log/log-batches.ts';
-import { packBatch } from '../log/packing.ts';
-import { rebuildAllRows } from '../rows/update-rows.ts';
-import { requestEach, inWriteTransaction, type WriteTransaction } from '../database/transaction.ts';
+import { loadMemoryModel } from '#device/storage/rows/memory-model.ts';
+import type { Connection } from '#device/storage/database/schema.ts';
+import { unpackBatches, type LogBatch } from '#device/storage/log/log-batches.ts';
+import { packBatch } from '#device/storage/log/packing.ts';
+import { rebuildAllRows } from '#device/storage/rows/update-rows.ts';
+import { requestEach, inWriteTransaction, type WriteTransaction } from '#device/storage/database/transaction.ts';
 
 /** `addedIds` comes from a merge report. IDs that are no longer in the log are ignored. */
 export async function undoMerge(connection: Connection, addedIds: readonly string[]): Promise<void> {

@@ -9,12 +9,12 @@ import { findClockCorrections, computeNextTick } from '#study/progress/log/event
 import { projectionVersion } from '#study/progress/projections/projection-version.ts';
 import { type ReplayedRows, replayInSlices } from '#study/progress/projections/replay.ts';
 import { loadMemoryModel } from './memory-model.ts';
-import type { DatabaseDependencies } from '../database/database.ts';
-import type { Connection, StoredRow } from '../database/schema.ts';
-import type { LogBatch } from '../log/log-batches.ts';
-import { packBatch } from '../log/packing.ts';
+import type { DatabaseDependencies } from '#device/storage/database/database.ts';
+import type { Connection, StoredRow } from '#device/storage/database/schema.ts';
+import type { LogBatch } from '#device/storage/log/log-batches.ts';
+import { packBatch } from '#device/storage/log/packing.ts';
 import { findRowChanges } from './row-changes.ts';
-import { getNativeStore, inWriteTransaction, writeMany } from '../database/transaction.ts';
+import { getNativeStore, inWriteTransaction, writeMany } from '#device/storage/database/transaction.ts';
 
 export interface RebuildOptions extends Pick<DatabaseDependencies, 'setTimer'> {
   readonly onRebuild?: (fraction: number) => void;

@@ -1,7 +1,7 @@
 /** Browsers read rows much faster than they write them, so a rebuild only writes the rows that differ. */
 import type { ReplayedRows } from '#study/progress/projections/replay.ts';
 import type { Subject } from '#study/progress/projections/rows.ts';
-import type { StoredRow } from '../database/schema.ts';
+import type { StoredRow } from '#device/storage/database/schema.ts';
 import { toStoredRow } from './update-rows.ts';
 
 export interface RowChanges {

@@ -1,5 +1,5 @@
 import type { RowsByKind, SubjectKind } from '#study/progress/projections/rows.ts';
-import type { Connection, StoredRow } from '../database/schema.ts';
+import type { Connection, StoredRow } from '#device/storage/database/schema.ts';
 
 /** Rows are read in slices, so that the page can respond in between. */
 const ROWS_PER_READ = 1000;

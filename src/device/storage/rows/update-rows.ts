@@ -7,9 +7,9 @@ import type { CardRow, RowsByKind, Subject, SubjectKind } from '#study/progress/
 import { isKnownEvent, parseSubject, getEventSubjects } from '#study/progress/projections/subjects.ts';
 import { hasWritingConflict, writingKinds, type WritingRow } from '#study/progress/writing/writing.ts';
 import type { MemoryModel } from '#study/scheduling/memory.ts';
-import type { StoredRow } from '../database/schema.ts';
-import { readClockCorrections, readSubjectEvents } from '../log/packing.ts';
-import { getNativeStore, writeMany, type WriteTransaction } from '../database/transaction.ts';
+import type { StoredRow } from '#device/storage/database/schema.ts';
+import { readClockCorrections, readSubjectEvents } from '#device/storage/log/packing.ts';
+import { getNativeStore, writeMany, type WriteTransaction } from '#device/storage/database/transaction.ts';
 
 /** Wraps a row with its subject and its key in the `due` index. See `StoredRow.due` for what the keys mean. */
 export function toStoredRow(subject: Subject, row: RowsByKind[SubjectKind]): StoredRow {

@@ -3,7 +3,7 @@
  * and deleted.
  */
 import { openDB } from 'idb';
-import { withFreezeRetry } from '../database/frozen-page.ts';
+import { withFreezeRetry } from '#device/storage/database/frozen-page.ts';
 
 interface LegacyLabConfig {
   readonly name: string;

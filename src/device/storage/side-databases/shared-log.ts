@@ -4,7 +4,7 @@
  */
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { withFreezeRetry } from '../database/frozen-page.ts';
+import { withFreezeRetry } from '#device/storage/database/frozen-page.ts';
 
 export interface SharedLog {
   /** The ID of the course that was opened first, which keeps the original. */

@@ -4,7 +4,7 @@
  * killed in between.
  */
 import { deleteDB, type IDBPDatabase, openDB } from 'idb';
-import { withFreezeRetry } from '../database/frozen-page.ts';
+import { withFreezeRetry } from '#device/storage/database/frozen-page.ts';
 
 export interface UnfinishedWork {
   readonly kind: 'import' | 'restore';

@@ -4,7 +4,7 @@ import type { CourseIdentity, CourseName } from '#study/progress/log/course-iden
 import type { LogEvent } from '#study/progress/log/event.ts';
 import type { TooManyEventsError } from '#study/progress/log/log-limits.ts';
 import type { ImageStore } from '#device/storage/images/image-store.ts';
-import type { MergeError, ProgressStore, StorageError } from '#device/storage/progress-store.ts';
+import type { ProgressStore, StorageError } from '#device/storage/progress-store.ts';
 import type { SyncNetwork } from './http.ts';
 import type { Remote, RemoteError } from './remote.ts';
 import type { SyncKey, UnsealError } from './sealing.ts';
@@ -45,15 +45,7 @@ export interface KnownFiles {
   ) => Promise<Result<void, StorageError>>;
 }
 
-export interface SyncedLog extends Pick<ProgressStore, 'summary' | 'row' | 'rows'> {
-  /**
-   * Like `ProgressStore.merge`, but not atomic: if the device's storage fails, some of the events may already have been
-   * added.
-   */
-  readonly merge: (
-    events: readonly LogEvent[],
-    onProgress?: (fraction: number) => void,
-  ) => Promise<Result<{ readonly added: number }, MergeError>>;
+export interface SyncedLog extends Pick<ProgressStore, 'summary' | 'row' | 'rows' | 'merge'> {
   /** Returns the matching events, in any order. It may stop early once it has at least `targetCount` of them. */
   readonly find: (
     isMatch: (event: LogEvent) => boolean,

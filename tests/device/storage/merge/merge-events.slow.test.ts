@@ -6,7 +6,6 @@ import { sortEvents } from '#study/progress/log/event-order.ts';
 import { replayLog } from '#study/progress/projections/replay.ts';
 import { fsrs } from '#study/scheduling/fsrs.ts';
 import { createSharedConnection } from '#device/storage/database/connection.ts';
-import { mergeInSteps } from '#device/storage/merge/merge-in-steps.ts';
 import { selectNewEvents, mergeEvents } from '#device/storage/merge/merge-events.ts';
 import type { ProgressStore } from '#device/storage/progress-store.ts';
 import type { Connection } from '#device/storage/database/schema.ts';
@@ -14,13 +13,7 @@ import { allSubjectKinds } from '#device/storage/rows/subject-kinds.ts';
 import { openSyncedLog } from '#optional/sync/worker/synced-log.ts';
 import { buildGradeEvent, historyArbitrary } from '#tests/support/histories.ts';
 import { watchRowWrites } from '#tests/support/row-writes.ts';
-import {
-  unwrapError,
-  resetIndexedDb,
-  openTestStore,
-  fakeDatabaseDependencies,
-  unwrapValue,
-} from '#tests/support/stores.ts';
+import { resetIndexedDb, openTestStore, fakeDatabaseDependencies, unwrapValue } from '#tests/support/stores.ts';
 import { chooseSweepSize } from '#tests/support/sweep.ts';
 
 const START_MS = Date.UTC(2026, 2, 1, 12);
@@ -186,94 +179,7 @@ test('two concurrent large merges produce the union of their events', async () =
   await expectRowsMatchReplay(store);
 });
 
-/**
- * Merges into the database that `openTestStore` opens, and calls `afterStep` between transactions. A `stepSize` of 1
- * writes one batch per step.
- */
-function runMergeInSteps(events: readonly LogEvent[], afterStep: (fraction: number) => void, stepSize?: number) {
-  const options = { ...fakeDatabaseDependencies(), onProgress: afterStep };
-  const { run, close } = createSharedConnection('progress', options, async () => {});
-  return run((connection) => mergeInSteps(connection, events, options, stepSize)).finally(close);
-}
-
-test('a merge in steps produces the union of the events and the matching rows, whichever events the log already had', async () => {
-  await fc.assert(
-    fc.property(
-      historyArbitrary,
-      fc.iterator(fc.boolean(), { minLength: Infinity }),
-      async ({ all: allEvents }, coinFlips) => {
-        resetIndexedDb();
-        const store = openTestStore();
-        const existingEvents = allEvents.filter(() => coinFlips.next().value);
-        // Reuse the cards of the history's first nine card events, so that both sets of events change the same rows. A
-        // batch holds 100 events, so these 250 make the merge take several steps.
-        const cards = allEvents.flatMap((event) => ('card' in event ? [event.card] : []));
-        const fillerGrades = buildGrades('filler', 1, 250).map((event, index) => ({
-          ...event,
-          card: cards[index % 9] ?? 'other',
-        }));
-        await unwrapValue(store.merge(existingEvents));
-        const { added } = await unwrapValue(runMergeInSteps([...allEvents, ...fillerGrades], () => {}, 1));
-        expect(added).toBe(allEvents.length - existingEvents.length + fillerGrades.length);
-        expect(await unwrapValue(store.events())).toEqual(sortEvents([...allEvents, ...fillerGrades]));
-        await expectRowsMatchReplay(store);
-        expect((await unwrapValue(store.merge(allEvents.slice(-1)))).added).toBe(0);
-        // A new local event of any kind must sort after all the merged ones.
-        const [lastEvent] = await unwrapValue(
-          store.append([{ kind: 'conceptKept', concept: 'a' }], { at: START_MS, offset: 0 }),
-        );
-        expect((await unwrapValue(store.events())).at(-1)).toEqual(lastEvent);
-      },
-    ),
-    { numRuns: 30 },
-  );
-});
-
-test('between the steps of a merge, grades can be stored and another merge can change the log', async () => {
-  resetIndexedDb();
-  const store = openTestStore();
-  const time = { at: START_MS + 5000 * HOUR_MS, offset: 0 };
-  await unwrapValue(store.append([goodGrade], time));
-  const logSizes: Promise<number>[] = [];
-  let pendingMerge: Promise<unknown> | undefined;
-  await unwrapValue(
-    runMergeInSteps(
-      buildGrades('phone', 1, 3000),
-      (fraction) => {
-        const pendingAppend = unwrapValue(store.append([{ ...goodGrade, card: 'card-99' }], time));
-        logSizes.push(pendingAppend.then(() => unwrapValue(store.summary())).then(({ events }) => events));
-        if (fraction > 0.3) pendingMerge ??= unwrapValue(store.merge(buildGrades('laptop', 1, 10)));
-      },
-      1,
-    ),
-  );
-  await Promise.all([pendingMerge, ...logSizes]);
-  // The first grade was stored before the merge had finished.
-  expect(await logSizes[0]).toBeLessThan(3000);
-  // 3,000 from the phone, 10 from the laptop and the initial grade, plus one grade per progress report.
-  expect((await unwrapValue(store.summary())).events).toBe(3011 + logSizes.length);
-  expect(await unwrapValue(store.events())).toHaveLength(3011 + logSizes.length);
-  await expectRowsMatchReplay(store);
-});
-
-test('an interrupted merge in steps leaves a consistent log, and the next merge adds the rest', async () => {
-  resetIndexedDb();
-  const store = openTestStore();
-  const grades = buildGrades('phone', 1, 3000);
-  await unwrapError(
-    runMergeInSteps(grades, () => {
-      throw new DOMException('The disk is full', 'QuotaExceededError');
-    }),
-  );
-  const { events } = await unwrapValue(store.summary());
-  expect(events).toBeGreaterThan(0);
-  await expectRowsMatchReplay(store);
-  expect(await unwrapValue(runMergeInSteps(grades, () => {}))).toEqual({ added: 3000 - events });
-  expect(await unwrapValue(store.events())).toEqual(grades);
-  await expectRowsMatchReplay(store);
-});
-
-test('a first sync writes each row once, and a device that already has cards merges in steps', async () => {
+test('a first sync writes each row once', async () => {
   resetIndexedDb();
   const store = openTestStore();
   await unwrapValue(store.append([{ kind: 'conceptKept', concept: 'a' }], { at: START_MS, offset: 0 }));
@@ -282,9 +188,6 @@ test('a first sync writes each row once, and a device that already has cards mer
   await unwrapValue(log.merge(buildGrades('phone', 1, 2000), () => {}));
   expect(writes).toHaveLength(replayLog(buildGrades('phone', 1, 2000), fsrs).size);
   await expectRowsMatchReplay(store);
-  const transactionSpy = vi.spyOn(IDBDatabase.prototype, 'transaction');
-  await unwrapValue(log.merge(buildGrades('laptop', 1, 1000), () => {}));
-  expect(transactionSpy.mock.calls.filter(([, mode]) => mode === 'readwrite').length).toBeGreaterThan(1);
 });
 
 test('a merge may fill the log, but is rejected if it would exceed the limit', () => {

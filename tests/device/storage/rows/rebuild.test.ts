@@ -10,7 +10,11 @@ import { upgradeAndRebuild } from '#device/storage/database/upgrade-and-rebuild.
 import { buildNextEvent, buildGradeEvent } from '#tests/support/histories.ts';
 import { watchRowWrites } from '#tests/support/row-writes.ts';
 import { fakeDatabaseDependencies, resetIndexedDb, openTestStore, unwrapValue } from '#tests/support/stores.ts';
-import { createShippedDatabase, type ShippedSchema, shippedSchemas } from '../database/shipped-schemas.ts';
+import {
+  createShippedDatabase,
+  type ShippedSchema,
+  shippedSchemas,
+} from '#tests/device/storage/database/shipped-schemas.ts';
 
 const NOON_MS = Date.UTC(2026, 2, 1, 12);
 const schema = shippedSchemas.at(-1) as ShippedSchema;
