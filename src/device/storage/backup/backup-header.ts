@@ -2,6 +2,7 @@
  * The header is the first line of a backup. It describes the file, and has a checksum for each of the remaining lines.
  */
 import { computeChecksum } from '#base/checksum.ts';
+import { parseJsonOrNull } from '#base/parse-json.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { BackupOrigin, CourseName } from '#study/progress/log/course-identity.ts';
 import { MAX_LOG_EVENTS } from '#study/progress/log/log-limits.ts';
@@ -23,10 +24,7 @@ interface Header {
   readonly checksums?: string;
   /** Present if each line's keys are in the order that `toCanonicalLine` in `backup-text.ts` writes them. */
   readonly keys?: 'sorted';
-  /**
-   * The course's ID and title, as in `moon: The Moon`. It comes after the fields that older versions know, because they
-   * expect it there.
-   */
+  /** The course's ID and title, as in `moon: The Moon`. */
   readonly course?: string;
   /** The course that owns the log. Without it, the log may be one that several courses shared. */
   readonly courseId?: string;
@@ -111,7 +109,7 @@ export function parseBackupHeader(
 }
 
 function tryParseHeader(line: string): Partial<Header> | null {
-  const header = tryParseJson(line) as Partial<Header> | null | undefined;
+  const header = parseJsonOrNull(line) as Partial<Header> | null;
   return header?.format === FORMAT ? header : null;
 }
 
@@ -167,16 +165,6 @@ function hasValidDigest({ digest, ...header }: Partial<Header>): boolean {
   // A tool may have reordered the keys, so try the original order as well as the current one.
   const keyOrders = [Object.keys(header), [...HEADER_FIELD_ORDER, ...Object.keys(header).sort()]];
   return isFlat && keyOrders.some((keyOrder) => digest === computeChecksum(JSON.stringify(header, keyOrder)));
-}
-
-/** Returns `undefined` if the line isn't valid JSON. */
-export function tryParseJson(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch (error) {
-    if (error instanceof SyntaxError) return undefined;
-    throw error;
-  }
 }
 
 function isCount(value: unknown): value is number {

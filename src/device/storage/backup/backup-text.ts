@@ -4,12 +4,13 @@
  * rest. Unknown header fields are ignored, so a field can be added without changing the format's version.
  */
 import { computeChecksum } from '#base/checksum.ts';
+import { parseJsonOrNull } from '#base/parse-json.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import { CONTENT_ID_FIELDS, type BackupOrigin, type CourseName } from '#study/progress/log/course-identity.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { MAX_EVENT_CHARACTERS } from '#study/progress/log/log-limits.ts';
 import type { BackupFileError } from './backup-file.ts';
-import { tryParseJson, parseBackupHeader, serialiseBackupHeader, type BackupHeaderInfo } from './backup-header.ts';
+import { parseBackupHeader, serialiseBackupHeader, type BackupHeaderInfo } from './backup-header.ts';
 
 /**
  * Longer lines aren't parsed. An event may be up to twice `MAX_EVENT_CHARACTERS`, which leaves plenty of room for its
@@ -86,11 +87,11 @@ export function summariseBackup(text: string): Result<BackupOverview, BackupFile
   const header = parseBackupHeader(firstLine, eventLines);
   if (!header.ok) return header;
   const { events, savedAt, course, courseId } = header.value;
-  const isLastLineCut = tryParseJson(eventLines.at(-1) ?? '{}') === undefined;
+  const isLastLineCut = parseJsonOrNull(eventLines.at(-1) ?? '{}') === null;
   const findDistinctIds = (field: string): readonly string[] => {
     const quotedIds = Array.from(text.matchAll(new RegExp(`"${field}": ?("[^"]+")`, 'g')), ([, id = '']) => id);
     // Parse each ID, because a tool may have escaped some of its characters.
-    return [...new Set(quotedIds)].map((id) => (tryParseJson(id) as string | undefined) ?? id);
+    return [...new Set(quotedIds)].map((id) => (parseJsonOrNull(id) as string | null) ?? id);
   };
   return ok({
     events,
@@ -177,9 +178,9 @@ function parseAndVerifyEvent(
 }
 
 function parseEvent(lineText: string, validate: EventValidator): Result<LogEvent, string> {
-  // `undefined` means invalid JSON. An overlong line becomes `null` without being parsed, and fails `isTooLong` below.
-  const value = lineText.length > MAX_LINE_CHARACTERS ? null : tryParseJson(lineText);
-  const parseResult = value === undefined ? failed('it’s truncated or corrupted') : validate(value);
+  // An overlong line isn't parsed, and fails `isTooLong` below.
+  const value = lineText.length > MAX_LINE_CHARACTERS ? null : parseJsonOrNull(lineText);
+  const parseResult = value === null ? failed('it’s truncated or corrupted') : validate(value);
   const maxEventLength = 2 * MAX_EVENT_CHARACTERS;
   // Escapes can make a valid line longer than its event, so measure the event again without them.
   const isTooLong =

@@ -1,4 +1,5 @@
 /** Converts lab settings to and from link parameters, which are short and readable: `protocol=raft&size=5&loss=0.1`. */
+import { parseJsonOrNull } from '#base/parse-json.ts';
 import type { NetworkFault } from '#simulation/simulator/schedule-options.ts';
 import {
   INVALID_POSITION,
@@ -186,7 +187,7 @@ function parseAll<Value>(
 }
 
 function parseJsonObject(text: string): Readonly<Record<string, unknown>> | undefined {
-  const value = parseJson(text);
+  const value = parseJsonOrNull(text);
   return isObject(value) ? { ...value } : undefined;
 }
 
@@ -194,7 +195,7 @@ function parseJsonObject(text: string): Readonly<Record<string, unknown>> | unde
 const jsonListParser =
   (isValidItem: (value: unknown) => boolean, maxLength = MAX_LIST_LENGTH) =>
   (text: string): readonly unknown[] | undefined => {
-    const value = parseJson(text);
+    const value = parseJsonOrNull(text);
     return Array.isArray(value) && value.length <= maxLength && value.every(isValidItem) ? value : undefined;
   };
 
@@ -209,11 +210,3 @@ const isScriptedFault = (value: unknown): boolean =>
 
 const isObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}

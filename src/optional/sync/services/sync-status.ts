@@ -1,4 +1,5 @@
 /** Parses and interprets the stored sync status, without having to load the rest of sync. */
+import { parseJsonOrNull } from '#base/parse-json.ts';
 import type { SyncFailure, SyncProblem, SyncStatus } from './sync-service.ts';
 
 /** Transient problems resolve themselves, so sync keeps retrying with backoff for as long as they last. */
@@ -47,10 +48,6 @@ export function syncNeedsAttention({ failed, worked }: SyncStatus): boolean {
 }
 
 /** Returns an empty status if the text is missing or isn't valid JSON. The fields aren't validated. */
-export function parseSyncStatus(text: string | null): SyncStatus {
-  try {
-    return { ...JSON.parse(text ?? '{}') };
-  } catch {
-    return {};
-  }
-}
+export const parseSyncStatus = (text: string | null): SyncStatus => ({
+  ...(parseJsonOrNull(text) as SyncStatus | null),
+});

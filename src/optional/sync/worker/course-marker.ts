@@ -3,9 +3,9 @@
  * course's ID, so the listing alone tells a sync that the remote is its own.
  */
 import { computeChecksum } from '#base/checksum.ts';
+import { parseJsonOrNull } from '#base/parse-json.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import { listContentIds, splitContentIds, type CourseName } from '#study/progress/log/course-identity.ts';
-import { tryParseJson } from '#device/storage/backup/backup-header.ts';
 import { downloadAndUnseal } from './download-and-unseal.ts';
 import { downloadFile } from './download.ts';
 import { MARKER_EXTENSION, parseSyncFileName } from './file-names.ts';
@@ -81,6 +81,6 @@ async function readMarker(
   const download = await downloadAndUnseal(remote, file, (content) => unseal(key, file.name, content));
   if (!download.ok) return download;
   const { unsealResult } = download.value;
-  const { id, title } = ((unsealResult.ok && tryParseJson(unsealResult.value)) || {}) as Record<string, unknown>;
+  const { id, title } = ((unsealResult.ok && parseJsonOrNull(unsealResult.value)) || {}) as Record<string, unknown>;
   return ok(typeof id === 'string' && typeof title === 'string' ? { id, title } : null);
 }

@@ -1,4 +1,5 @@
 /** Downloads new and changed log files, and merges their events into the log. */
+import { parseJsonOrNull } from '#base/parse-json.ts';
 import { failed, ok, type Result } from '#base/result.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { validateEvent } from '#device/storage/validation/event-schema.ts';
@@ -103,13 +104,7 @@ export async function downloadFile(
  * Returns an empty array for an invalid line. Events of unknown kinds are valid, so a newer version's events are kept.
  */
 function parseEventLine(line: string): readonly LogEvent[] {
-  let value: unknown;
-  try {
-    value = JSON.parse(line);
-  } catch {
-    return [];
-  }
-  const event = validateEvent(value);
+  const event = validateEvent(parseJsonOrNull(line));
   return event.ok ? [event.value] : [];
 }
 

@@ -1,4 +1,5 @@
 /** Sends requests to the learner's sync remote. This is the only place in the app that contacts another host. */
+import { parseJsonOrNull } from '#base/parse-json.ts';
 import { failed, ok } from '#base/result.ts';
 import type { Bytes } from '#device/storage/encoding/base64.ts';
 import { MAX_RESPONSE_BYTES } from './sync-limits.ts';
@@ -93,14 +94,8 @@ const isReachable = (network: SyncNetwork, url: string, signal: AbortSignal): Pr
 
 export const decodeResponseText = ({ body }: HttpResponse): string => new TextDecoder().decode(body);
 
-/** Returns `undefined` if the body isn't valid JSON. */
-export function parseResponseJson(response: HttpResponse): unknown {
-  try {
-    return JSON.parse(decodeResponseText(response));
-  } catch {
-    return undefined;
-  }
-}
+/** Returns `null` if the body isn't valid JSON. */
+export const parseResponseJson = (response: HttpResponse): unknown => parseJsonOrNull(decodeResponseText(response));
 
 const XML_ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
 
