@@ -96,8 +96,7 @@
       showNotice(
         'This browser is too old for Quorum, which needs at least Safari or iOS 15.4, Chrome 108 or Firefox 121.',
       );
-      // With layers, most of the app still works, so that a learner can at least save a backup.
-      if (!self.CSSLayerBlockRule) return;
+      return;
     }
     activateLinks();
     if (!entryLink) return;

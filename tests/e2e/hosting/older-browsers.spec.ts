@@ -80,7 +80,7 @@ test.describe('without a service worker', () => {
   });
 
   test('a browser that’s too old shows a short message, and doesn’t start the app', async ({ page }) => {
-    await page.addInitScript('CSS.supports = () => false; delete self.CSSLayerBlockRule;');
+    await page.addInitScript('CSS.supports = () => false;');
     for (const path of ['', 'learn/']) {
       await page.goto(path);
       await expect(page.getByRole('alert')).toHaveText(/^This browser is too old for Quorum, which needs .* 15\.4/);
