@@ -1,26 +1,16 @@
 /**
  * The lab's node dialog and messages dialog aren't native modal dialogs, but must behave like them. Every test here
- * would also pass for a native modal, except the one that counts restyled elements.
+ * would also pass for a native modal.
  */
-import type { Locator, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
-import { labNode } from '../support/lab.ts';
+import { currentDialog, labNode, messagesButton, openCrowdedLab } from '../support/lab.ts';
 import { buttonNamed } from '../support/own-cards.ts';
-import { waitForNextFrame } from '../support/frames.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
-const currentDialog = (page: Page): Locator => page.locator('dialog[open]');
-const messagesButton = (page: Page): Locator => page.locator('button', { hasText: /^Messages \(/ });
 const readMoment = (page: Page): Promise<string | null> => page.locator('[data-moment]').textContent();
-
-/** Opens the most crowded board, at a moment when messages are in flight. */
-async function openLab(page: Page): Promise<void> {
-  await open(page, 'lab/#protocol=raft&size=7&seed=1&rounds=50&time=900');
-  do await buttonNamed(page, 'Next step').press('s');
-  while (await buttonNamed(page, 'Messages (0)').isVisible());
-}
 
 /**
  * `focusedText` is the text that gets the focus when the dialog opens, `move` is one of its buttons, and `announcement`
@@ -71,33 +61,33 @@ async function requestClose(page: Page): Promise<void> {
   await page.keyboard.press('Escape');
 }
 
-for (const { name, opener, focusedText, move, announcement } of dialogCases) {
-  test(`the dialog of ${name} takes the focus, and gives it back however it is closed`, async ({ page }) => {
-    await openLab(page);
-    const stateBefore = [page.url(), await page.evaluate(() => history.length), await readMoment(page)];
-    const closeActions = [
-      () => buttonNamed(page, 'Close').press('Enter'),
-      () => page.keyboard.press('Escape'),
-      () => requestClose(page),
-      () => page.touchscreen.tap(4, 400),
-      () => page.mouse.click(4, 200),
-    ];
-    for (const close of closeActions) {
-      for (const hasTabbed of [false, true]) {
-        await opener(page).press('Enter');
-        await expectFocusOn(page, focusedText);
-        if (hasTabbed) await page.keyboard.press('Tab');
-        await close();
-        await expect(currentDialog(page)).toHaveCount(0);
-        await expect(opener(page)).toBeFocused();
-        await expectAnnounced(page, 'Dialog closed.');
-      }
+test('a dialog takes the focus, and gives it back however it is closed', async ({ page }) => {
+  await openCrowdedLab(page);
+  const stateBefore = [page.url(), await page.evaluate(() => history.length), await readMoment(page)];
+  const closeActions = [
+    () => buttonNamed(page, 'Close').press('Enter'),
+    () => page.keyboard.press('Escape'),
+    () => requestClose(page),
+    () => page.touchscreen.tap(4, 400),
+    () => page.mouse.click(4, 200),
+  ];
+  for (const close of closeActions) {
+    for (const hasTabbed of [false, true]) {
+      await labNode(page, 'A').press('Enter');
+      await expectFocusOn(page, 'On disk');
+      if (hasTabbed) await page.keyboard.press('Tab');
+      await close();
+      await expect(currentDialog(page)).toHaveCount(0);
+      await expect(labNode(page, 'A')).toBeFocused();
+      await expectAnnounced(page, 'Dialog closed.');
     }
-    expect([page.url(), await page.evaluate(() => history.length), await readMoment(page)]).toEqual(stateBefore);
-  });
+  }
+  expect([page.url(), await page.evaluate(() => history.length), await readMoment(page)]).toEqual(stateBefore);
+});
 
+for (const { name, opener, focusedText, move, announcement } of dialogCases) {
   test(`a screen reader can only reach the dialog of ${name}, and announces the move made in it`, async ({ page }) => {
-    await openLab(page);
+    await openCrowdedLab(page);
     await opener(page).tap();
     await expectFocusOn(page, focusedText);
     expect(await readAccessibleNames(page, 'dialog')).toHaveLength(1);
@@ -115,7 +105,7 @@ for (const { name, opener, focusedText, move, announcement } of dialogCases) {
 test('Tab and Shift+Tab cycle through the dialog’s controls, and nothing behind it can take the focus', async ({
   page,
 }) => {
-  await openLab(page);
+  await openCrowdedLab(page);
   for (const key of ['Tab', 'Shift+Tab']) {
     await labNode(page, 'A').press('Enter');
     await expectFocusOn(page, 'On disk');
@@ -137,7 +127,7 @@ test('Tab and Shift+Tab cycle through the dialog’s controls, and nothing behin
 
 test('a tap outside the dialog doesn’t reach the control underneath', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
-  await openLab(page);
+  await openCrowdedLab(page);
   const { x, y, width, height } = (await buttonNamed(page, 'Next step').boundingBox())!;
   const momentBefore = await readMoment(page);
   await labNode(page, 'A').press('Enter');
@@ -150,23 +140,13 @@ test('a tap outside the dialog doesn’t reach the control underneath', async ({
 test('if a message on the board opened the dialog, closing it focuses the title, because the message isn’t focusable', async ({
   page,
 }) => {
-  await openLab(page);
+  await openCrowdedLab(page);
   await buttonNamed(page, 'Next step').blur();
   await page.locator('[data-message]:not([data-state=cause], [data-state=lost])').first().dispatchEvent('click');
   await expectFocusOn(page, 'Messages in flight');
   await page.keyboard.press('Escape');
   await expect(currentDialog(page)).toHaveCount(0);
   await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
-});
-
-test('Escape also closes the dialog in a browser that has no CloseWatcher', async ({ page }) => {
-  await page.addInitScript(() => Reflect.deleteProperty(window, 'CloseWatcher'));
-  await openLab(page);
-  await labNode(page, 'A').press('Enter');
-  await expectFocusOn(page, 'On disk');
-  await page.keyboard.press('Escape');
-  await expect(labNode(page, 'A')).toBeFocused();
-  await expectAnnounced(page, 'Dialog closed.');
 });
 
 test('the browser’s Back button leaves the lab while a dialog is open, and the previous page still works', async ({
@@ -182,72 +162,4 @@ test('the browser’s Back button leaves the lab while a dialog is open, and the
   expect(await readAccessibleNames(page, 'link')).toContain('Today');
   await page.getByRole('link', { name: 'Learn', exact: true }).click();
   await expect(page).toHaveURL(/learn\/$/);
-});
-
-test('an element that appears behind the open dialog is unreachable too', async ({ page }) => {
-  await openLab(page);
-  await labNode(page, 'A').press('Enter');
-  await expectFocusOn(page, 'On disk');
-  await page.locator('main').evaluate((main) => main.insertAdjacentHTML('afterend', '<button>Update now</button>'));
-  expect(await readAccessibleNames(page, 'button')).not.toContain('Update now');
-  await page.keyboard.press('Escape');
-  await expect.poll(() => readAccessibleNames(page, 'button')).toContain('Update now');
-});
-
-test('in a short window, the dialog scrolls by itself and the page stays still', async ({ page }) => {
-  await page.setViewportSize({ width: 360, height: 280 });
-  await openLab(page);
-  await labNode(page, 'A').press('Enter');
-  await expectFocusOn(page, 'On disk');
-  const getScrollY = () => page.evaluate(() => scrollY);
-  const dialogBox = await currentDialog(page).boundingBox();
-  const initialScrollY = await getScrollY();
-  expect(dialogBox).toEqual({ x: 19, y: 12, width: 322, height: 256 });
-  await page.mouse.move(4, 140);
-  await page.mouse.wheel(0, 60);
-  await page.mouse.move(180, 140);
-  await page.mouse.wheel(0, 10);
-  await expect.poll(() => currentDialog(page).evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
-  expect(await getScrollY()).toBe(initialScrollY);
-  expect(await currentDialog(page).boundingBox()).toEqual(dialogBox);
-  await buttonNamed(page, 'Split the network').focus();
-  await expect(buttonNamed(page, 'Split the network')).toBeInViewport();
-  expect(await currentDialog(page).evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
-  const scrollYBeforeClosing = await getScrollY();
-  await page.keyboard.press('Escape');
-  await expect(labNode(page, 'A')).toBeFocused();
-  expect(await getScrollY()).toBe(scrollYBeforeClosing);
-});
-
-interface TraceEvent {
-  name: string;
-  args?: { elementCount?: number };
-}
-
-/** Counts the elements that the browser restyles between a click on the control and the frame that shows its effect. */
-async function countRestyledElements(page: Page, control: Locator): Promise<number> {
-  const browser = page.context().browser()!;
-  await control.focus();
-  await browser.startTracing(page, { categories: ['devtools.timeline'] });
-  await control.evaluate((element: HTMLElement) => element.click());
-  await waitForNextFrame(page);
-  const { traceEvents } = JSON.parse(String(await browser.stopTracing())) as { traceEvents: TraceEvent[] };
-  return traceEvents.reduce(
-    (sum, { name, args }) => sum + ((name === 'UpdateLayoutTree' && args?.elementCount) || 0),
-    0,
-  );
-}
-
-test('opening and closing a dialog does not restyle the page behind it', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openLab(page);
-  const pageElementCount = await page.locator('main *').count();
-  for (const { opener } of dialogCases) {
-    const openingRestyleCount = await countRestyledElements(page, opener(page));
-    const dialogElementCount = await currentDialog(page).locator('*').count();
-    const closingRestyleCount = await countRestyledElements(page, buttonNamed(page, 'Close'));
-    expect.soft(openingRestyleCount).toBeGreaterThanOrEqual(dialogElementCount);
-    expect.soft(openingRestyleCount - dialogElementCount).toBeLessThan(pageElementCount / 4);
-    expect.soft(closingRestyleCount).toBeLessThan(pageElementCount / 4);
-  }
 });

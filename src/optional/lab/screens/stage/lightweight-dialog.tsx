@@ -8,8 +8,8 @@ declare const CloseWatcher: (new () => EventTarget & { destroy: () => void }) | 
 
 /**
  * Behaves like a modal dialog that closes when the learner taps outside it. A native modal dialog makes the browser
- * restyle the whole page whenever it opens or closes, which would account for most of the time that a tap takes in the
- * lab.
+ * restyle the whole page whenever it opens or closes, and nearly every move in the lab does both
+ * (docs/measurements.md).
  */
 export function LightweightDialog(props: Pick<DialogProps, 'title' | 'onClose' | 'children'>) {
   const layerRef = useRef<HTMLDivElement>(null);
