@@ -1,3 +1,4 @@
+// Puppeteer drives these, because Playwright needs WebDriver BiDi commands that Debian's Firefox ESR 153 lacks.
 import { type ElementHandle, launch, type LaunchOptions } from 'puppeteer-core';
 import { browserArguments } from '#tests/support/browser.ts';
 import { ensureChromium } from '#tests/support/chromium.ts';
