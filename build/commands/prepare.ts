@@ -1,13 +1,15 @@
 // npm runs `prepare` when it packs Quorum or installs it from a Git URL, and then this builds the package's site. It also
 // runs it after every `npm install` in a clone, without saying where the package comes from, and then this writes the
 // schemas that editors use for the content.
-import { existsSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildPackagedSite } from './build-site.ts';
 import { markAsInstalled, root, run, setUp } from './set-up.ts';
 
-// npm would report success here, but leave only a link to its temporary clone, which it then deletes.
-if (process.env['_PACOTE_NO_PREPARE_'] && process.env.npm_config_global === 'true') {
+// npm clones a Git URL into its cache. For a global install it would report success, but leave only a link to that
+// clone, which it then deletes.
+const { npm_config_global: isGlobal, npm_config_cache: cache = '' } = process.env;
+if (isGlobal === 'true' && existsSync(cache) && root.startsWith(realpathSync(cache))) {
   console.error(
     'npm cannot install Quorum globally from a Git URL. Omit --global, ' +
       'or run "npm pack --allow-git=all" with the URL and install the file that it writes.',
