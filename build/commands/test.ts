@@ -1,12 +1,12 @@
-// `npm test`, `npm run test:long` and `npm run test:release`. A suite's steps are the npm scripts that start with its
-// name, such as `quick:lint`. This file imports no package, because it runs before they're installed.
+// `npm test`, `npm run test:long` and `npm run test:release`. This file imports no package, because it runs before
+// they're installed.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import manifest from '../../package.json' with { type: 'json' };
-import { root, setUp, toSpawnArguments } from './set-up.ts';
+import { root, setUp } from './set-up.ts';
+import { testSteps } from './test-steps.ts';
 
 interface Failure {
   readonly title: string;
@@ -53,7 +53,7 @@ function chooseSteps(): readonly string[] {
 }
 
 function listSteps(suiteName: string): readonly string[] {
-  return Object.keys(manifest.scripts).filter((name) => name.startsWith(`${suiteName}:`));
+  return Object.keys(testSteps).filter((name) => name.startsWith(`${suiteName}:`));
 }
 
 /** A step that fails without a failed test, such as the type check, is described by the end of its output. */
@@ -61,7 +61,10 @@ async function runStep(step: string): Promise<{ step: string; failures: readonly
   const startedMs = performance.now();
   writeFileSync(failuresFile, '');
   const env = { ...process.env, FAILURES_FILE: failuresFile, ...(process.stdout.isTTY && { FORCE_COLOR: '1' }) };
-  const child = spawn(...toSpawnArguments('npm', ['run', step], { env, stdio: ['inherit', 'pipe', 'pipe'] }));
+  const command = testSteps[step] ?? '';
+  console.log(`\n> ${step}: ${command}`);
+  // npm has put the packages' programs on the PATH.
+  const child = spawn(command, { cwd: root, env, shell: true, stdio: ['inherit', 'pipe', 'pipe'] });
   let output = '';
   for (const name of ['stdout', 'stderr'] as const) {
     child[name]

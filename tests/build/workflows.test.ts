@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import manifest from '../../package.json' with { type: 'json' };
+import { testSteps } from '#build/commands/test-steps.ts';
 
 const readWorkflow = (name: string): string => readFileSync(`.github/workflows/${name}`, 'utf8');
 const commands = [...new Set(readWorkflow('all-tests.yml').match(/(?<= command: ).+/g))];
@@ -8,8 +8,7 @@ const commands = [...new Set(readWorkflow('all-tests.yml').match(/(?<= command: 
 /** The workflow runs this command after `npm test`. */
 const FOLLOW_UP_COMMAND = 'npm run test:long -- unused tooling';
 
-const steps = Object.keys(manifest.scripts).filter((name) => /^(quick|long|release):/.test(name));
-const findSteps = (word: string): readonly string[] => steps.filter((name) => name.includes(word));
+const findSteps = (word: string): readonly string[] => Object.keys(testSteps).filter((name) => name.includes(word));
 
 function listCommandSteps(command: string): readonly string[] {
   if (command === 'npm test') return [...findSteps('quick:'), ...listCommandSteps(FOLLOW_UP_COMMAND)];

@@ -1,8 +1,15 @@
-import { defineConfig, devices } from '@playwright/test';
+import { defineConfig, devices, type Project } from '@playwright/test';
 import { ensureHeadlessChromium } from '#tests/support/chromium.ts';
 import { limitWaits, setupProjects, sharedConfig, withOwnOutput } from './shared-config.ts';
 
 const isRoot = process.getuid?.() === 0;
+
+const journeys: Project = {
+  testMatch: 'tests/e2e/**/*.spec.ts',
+  testIgnore: '*.{quick,walk,release}.spec.ts',
+  dependencies: ['sites'],
+  ...limitWaits(60_000),
+};
 
 // oxlint-disable-next-line no-default-export -- Playwright asks for one
 export default defineConfig({
@@ -11,13 +18,9 @@ export default defineConfig({
   projects: [
     ...setupProjects,
     { name: 'quick', testMatch: 'tests/e2e/**/*.quick.spec.ts', ...limitWaits(60_000) },
-    {
-      name: 'journeys',
-      testMatch: 'tests/e2e/**/*.spec.ts',
-      testIgnore: '*.{quick,walk,release}.spec.ts',
-      dependencies: ['sites'],
-      ...limitWaits(60_000),
-    },
+    { ...journeys, name: 'journeys' },
+    // The release suite runs the cases that the long suite's samples leave out.
+    { ...journeys, name: 'unsampled', grep: /@unsampled/ },
     { name: 'walks', testMatch: 'tests/e2e/**/*.walk.spec.ts' },
     {
       name: 'release',
