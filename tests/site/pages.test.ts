@@ -5,6 +5,7 @@ import { pagePaths } from '#app/render.tsx';
 import { loadContentFromDisk } from '#build/content/content-from-disk.ts';
 import { measureSiteBytes } from '#tools/bench/site-bytes.ts';
 import { distFolder, repositoryRoot } from '#tests/support/built-site.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 
 const site = measureSiteBytes(distFolder);
 const pages = site.pages.map((file) => ({ file, html: site.read(file) }));
@@ -79,4 +80,14 @@ test('every page has its own title and exactly one h1', () => {
   const titles = prerenderedPages.map(({ html }) => /<title>(.*?)<\/title>/.exec(html)?.[1]);
   expect(titles.filter((title, index) => !title || titles.indexOf(title) !== index)).toEqual([]);
   expect(prerenderedPages.filter(({ html }) => html.match(/<h1\b/g)?.length !== 1).map(({ file }) => file)).toEqual([]);
+});
+
+test('a section’s summary page has its takeaway as its description and its heading', async () => {
+  const { sections } = (await loadContentFromDisk(repositoryRoot).visit().content.module('5.1'))!;
+  const { id, takeaway } = sections.find(({ summary }) => summary)!;
+  const html = site.read(`learn/5.1/${id}/summary/index.html`);
+  const texts = [/<meta name="description" content="([^"]*)"/, /<h1\b[^>]*>(.*?)<\/h1>/].map((pattern) =>
+    pattern.exec(html)?.[1]?.replaceAll(/<[^>]*>/g, ''),
+  );
+  expect(texts).toEqual(Array(2).fill(markupToPlainText(takeaway!)));
 });

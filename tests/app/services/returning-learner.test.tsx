@@ -18,3 +18,11 @@ test('any event except a setting change marks the learner as returning, even a s
   await progress.append([{ kind: 'drillAnswered', family: 'quorums', level: 1, isRight: true }], clock.now());
   await vi.waitFor(() => expect(saveFirstPaint).toHaveBeenCalledWith({ isReturning: true }));
 });
+
+test('a device that has lost the flag gets it back at the next start', async () => {
+  const services = fakeServices();
+  await services.progress.append([{ kind: 'conceptKept', concept: 'crossing' }], services.clock.now());
+  const saveFirstPaint = vi.spyOn(services.device, 'saveFirstPaint');
+  trackReturningLearner(services);
+  await vi.waitFor(() => expect(saveFirstPaint).toHaveBeenCalledWith({ isReturning: true }));
+});

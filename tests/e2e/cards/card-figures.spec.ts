@@ -1,4 +1,4 @@
-/** The figure below a card's answer is fully visible on a phone, and each of its symbols has only one meaning. */
+/** The figure below a card's answer is fully visible on a phone. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open } from '../support/app-test.ts';
 import { waitForNextFrame } from '../support/frames.ts';
@@ -38,14 +38,4 @@ test('when cramming, the buttons cover no part of a figure, and its question sta
     if (!isFullyVisible) clippedIds.push(id);
   }
   expect(clippedIds).toEqual([]);
-});
-
-test('a cross marks a fault, so a write that arrives and is then dropped has no cross', async ({ page }) => {
-  const crossSelector = 'path[d="M-5-5L5 5M5-5L-5 5"]';
-  const crashFigure = await showFigure(page, 'second-vote-may-overturn');
-  await expect(crashFigure.locator(crossSelector)).toHaveCount(1);
-  await expect(crashFigure.getByText('crash', { exact: true })).toBeVisible();
-  const droppedWriteFigure = await showFigure(page, 'skewed-stamp-beats-later-write');
-  await expect(droppedWriteFigure.locator(crossSelector)).toHaveCount(0);
-  await expect(droppedWriteFigure.getByText(/\(dropped\)$/)).toBeVisible();
 });

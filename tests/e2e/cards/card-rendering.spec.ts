@@ -1,6 +1,4 @@
-/**
- * A card shows exactly what its author wrote: in any writing system, in both themes, and next to a conflicting version.
- */
+/** A card shows exactly what its author wrote, in any writing system and in both themes. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { openReview, showAnswer } from '../support/learner.ts';
@@ -25,15 +23,11 @@ const createSvgFile = (attributes: string, colour: string) => ({
   ),
 });
 
-async function previewRows(page: Page, rows: string): Promise<void> {
+async function importRows(page: Page, rows: string): Promise<void> {
   await open(page, 'cards/import/');
   await page.getByText('Paste text instead').click();
   await page.getByLabel('paste rows').fill(rows);
   await buttonNamed(page, 'Preview rows').tap();
-}
-
-async function importRows(page: Page, rows: string): Promise<void> {
-  await previewRows(page, rows);
   await page.getByRole('button', { name: /^Import \d/ }).tap();
   await buttonNamed(page, 'Undo import').waitFor();
 }
@@ -161,21 +155,6 @@ test('Hebrew runs from right to left, and search matches parts of Chinese, Japan
   await expect(card.getByText('Paxos הוא')).toHaveCSS('direction', 'rtl');
   const getLeftEdge = async (text: string) => (await card.getByText(text, { exact: true }).boundingBox())?.x ?? NaN;
   expect(await getLeftEdge('שם')).toBeGreaterThan(await getLeftEdge('ערך'));
-});
-
-test('a conflict shows both versions formatted, with the difference marked', async ({ page }) => {
-  const buildFile = (answer: string) => `#separator:tab\n#html:true\nQuorum?\tA <b>majority</b> of ${answer}`;
-  await importRows(page, buildFile('nodes'));
-  await openOwnCard(page, 'Quorum?');
-  await buttonNamed(page, 'Edit').tap();
-  await cardSideField(page, 'Answer').fill('A **majority** of the voters');
-  await saveCard(page);
-  await previewRows(page, buildFile('the servers'));
-  await page.getByRole('radio', { name: 'Yes, update those cards' }).check();
-  const conflict = page.getByRole('group', { name: 'Quorum?' });
-  await expect(conflict.locator('strong', { hasText: 'majority' })).toHaveCount(2);
-  await expect(conflict.locator('mark')).toHaveText(['voters', 'servers']);
-  expect(await findHorizontalOverflow(page)).toEqual([]);
 });
 
 /**

@@ -3,8 +3,7 @@
  */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { waitForRememberedDays } from '#tests/support/browser.ts';
-import { expect, waitForInstall, morningAfter, open } from '../support/app-test.ts';
+import { expect, waitForInstall, open } from '../support/app-test.ts';
 import { test } from '../support/devices-test.ts';
 import { reviewCounter, gradeButton, openReview, showAnswer, waitForReadingTime } from '../support/learner.ts';
 import { findHorizontalOverflow } from '../support/overflow.ts';
@@ -123,27 +122,12 @@ test('a formula that has never been shown works offline, and until it would, Set
   await expect(page.getByRole('region', { name: 'Offline use' })).toContainText(/couldn’t download.*formulas/);
 });
 
-test('a long answer leaves its question in view, and a card that keeps being missed can be edited', async ({
-  page,
-  context,
-}) => {
+test('a long answer leaves its question in view', async ({ page }) => {
   await fillNewCard(page, 'Paxos?', 'It has two phases. '.repeat(100));
   await saveCard(page);
-  for (let day = 1; day <= 6; day++) {
-    await context.clock.setFixedTime(morningAfter(day));
-    await openReview(page);
-    await showAnswer(page);
-    await expect(page.getByText('Paxos?')).toBeInViewport({ ratio: 1 });
-    if (day === 6) break;
-    await expect(buttonNamed(page, 'Edit')).toHaveCount(0);
-    await gradeButton(page, 'Again').tap();
-    await expect(reviewCounter(page)).toContainText('retry');
-  }
-  await expect(page.getByText('You’ve missed this card on 5 days.')).toBeVisible();
-  await buttonNamed(page, 'Edit').tap();
-  await cardSideField(page, 'Answer').fill('Prepare, then accept.');
-  await saveCard(page);
-  await expect(page.getByRole('group', { name: 'Card' })).toContainText('Prepare, then accept.');
+  await openReview(page);
+  await showAnswer(page);
+  await expect(page.getByText('Paxos?')).toBeInViewport({ ratio: 1 });
 });
 
 test('a learner with only plain cards loads neither the Markdown parser nor the image code', async ({ page }) => {
@@ -239,21 +223,6 @@ test('a backup brings images to another device, and undoing the restore removes 
   await expect(otherDevice.locator('main')).not.toContainText('This device stores');
   await restore();
   await expectImage(await openOwnCard(otherDevice, 'Which log?'), 4);
-});
-
-test('a learner who has only written a card sees its review in the first paint, instead of the welcome', async ({
-  page,
-}) => {
-  await fillNewCard(page, 'What is a **lease**?', 'A lock that expires.');
-  await enableMarkdown(page);
-  await saveCard(page);
-  await open(page, '');
-  await waitForRememberedDays(page);
-  // Never respond to requests for assets, so that the page stays at its first paint.
-  await page.route(/\/assets\//, () => {});
-  await page.goto('', { waitUntil: 'commit' });
-  await expect(page.getByRole('link', { name: 'Review 1 card' })).toBeVisible();
-  await expect(page.getByRole('group', { name: 'Your answer' })).toBeHidden();
 });
 
 test('a long formula in a line of text wraps instead of scrolling', async ({ page }) => {

@@ -117,14 +117,6 @@ test('completing a figure, opening a source and adding a bookmark all keep the s
   await expectTop(paragraph, top);
 });
 
-test('a card made from a selection has no stray space where two citations were', async ({ page }) => {
-  await openArticle(page, `${ARTICLE_PATH}#minimum-is-no-quorum`);
-  const paragraph = page.locator('#minimum-is-no-quorum p:has(sup + sup)');
-  await paragraph.evaluate((element) => getSelection()?.selectAllChildren(element));
-  await page.getByRole('button', { name: 'Make a card' }).tap();
-  await expect(page.getByRole('dialog').getByRole('textbox', { name: 'Answer' })).toHaveValue(/\w\.$/);
-});
-
 test('digits answer only the focused question, Space scrolls, and Enter skips nothing', async ({ page }) => {
   await openArticle(page, ARTICLE_PATH);
   for (const key of ['1', 'Enter', 'ArrowRight', ' ']) await page.keyboard.press(key);

@@ -6,12 +6,17 @@ import type { Page } from '@playwright/test';
 import type { Item } from '#content/questions/item.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
 import { findStepById } from '#content/lessons/step-answers.ts';
-import { expect, waitForInstall, morningAfter, open, test } from '../support/app-test.ts';
+import { expect, firstMorning, waitForInstall, morningAfter, open, test } from '../support/app-test.ts';
 import { answerItem, canBeMissed, readRemainingItems, enterResponse } from '../support/check-taker.ts';
 import { readConceptPages, readCourseModules, readModuleContent, readTrackFront } from '../support/course.ts';
 import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
 import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { currentReviewCard, waitForSection } from '../support/learner.ts';
+import { drawWrittenCheck } from '#tests/support/attempts.ts';
+import { restoreBackup } from '#tests/support/browser.ts';
+import { repositoryRoot } from '#tests/support/built-site.ts';
+import { createScriptedLearner } from '#tests/support/scripted-learner.ts';
+import { readSceneCourse } from '#tools/screenshots/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
@@ -199,9 +204,17 @@ test('a learner fails a check, works through the mistakes, reviews them the next
 
 test('the list of missed questions keeps its scroll position, names a twin’s idea, and links to the step that teaches it', async ({
   page,
+  site,
 }) => {
-  await open(page, 'check/5.2/');
-  const missedItems = await takeCheck(page, '5.2', 8);
+  const { content } = await readSceneCourse(repositoryRoot);
+  const bank = (await content.check('5.2'))!;
+  const items = drawWrittenCheck(bank, 1);
+  const missedItems = items.filter(canBeMissed).slice(0, 8);
+  const learner = createScriptedLearner(content, { at: firstMorning.getTime(), offset: 60 });
+  const missed = missedItems.map((item) => items.indexOf(item));
+  const attempt = await learner.takeCheck(bank, { items, answered: 10, missed });
+  await restoreBackup(page, site.url, await learner.backup());
+  await open(page, `check/5.2/#${attempt}`);
   const link = missedQuestionLinks(page).last();
   await expect(link).not.toBeInViewport();
   await link.tap();

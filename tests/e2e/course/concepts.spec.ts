@@ -1,11 +1,9 @@
 /** The key concept cards and the "questions to ask", on a small phone. */
 import type { Page } from '@playwright/test';
-import { passAllChecks } from '#tools/screenshots/tab-scenes.ts';
 import { isPinned } from '#tests/support/pinned-course.ts';
 import { expect, open, test } from '../support/app-test.ts';
 import { readConceptPages } from '../support/course.ts';
 import { gradeCard } from '../support/learner.ts';
-import { restoreFinishedCourse } from '../support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
@@ -108,22 +106,4 @@ test('each question is in view at the end of its section, and links to its row i
     await expect(page.getByRole('heading', { name: text })).toBeFocused();
     await expect(page.locator('details[open]')).toHaveCount(1);
   }
-});
-
-test('a URL fragment opens a concept’s collapsed content', async ({ page }) => {
-  await open(page, 'concepts/raft/#what-commits');
-  await expect(page.locator('#what-commits')).toBeInViewport();
-});
-
-test('after the last check, the record offers the closing section, which ends with the table of questions', async ({
-  page,
-  site,
-}) => {
-  await restoreFinishedCourse(page, site.url, passAllChecks);
-  await open(page, 'you/finished/');
-  await expect(page.getByRole('heading', { name: 'You’ve finished the course' })).toBeVisible();
-  await page.locator('main a[href$="/six-questions-for-a-checkout/"]').tap();
-  await expect(questionLink(page)).toContainText('What if this call fails?');
-  await page.getByRole('button', { name: 'Skip section' }).click();
-  await expect(page.getByRole('rowheader', { name: /\?$/ })).toHaveCount(readConceptPages().questions.length);
 });

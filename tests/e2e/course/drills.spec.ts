@@ -1,46 +1,15 @@
-import { readFileSync } from 'node:fs';
 import { gradeCardsUntil, studyDrilledCards } from '#tools/screenshots/practice-scenes.ts';
-import { sampleCases } from '#tests/support/sweep.ts';
 import { readSceneCourse, simulateSceneStudy } from '#tools/screenshots/studied-weeks.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import { repositoryRoot } from '#tests/support/built-site.ts';
 import { expect, open, test } from '#tests/e2e/support/app-test.ts';
 import { findAxeViolations } from '#tests/e2e/support/axe.ts';
-import { readRemainingItems, takeCheckMissingOne } from '#tests/e2e/support/check-taker.ts';
+import { readRemainingItems } from '#tests/e2e/support/check-taker.ts';
 import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
 import { reviewCounter, currentReviewCard, openReview } from '#tests/e2e/support/learner.ts';
-import { readStoredRows } from '#tests/e2e/support/database.ts';
 import { studiedMorning } from '#tests/e2e/support/studied-weeks.ts';
 
 test.use({ serviceWorkers: 'block' });
-
-for (const module of sampleCases(['5.1', '5.2', '5.3'], 1)) {
-  test(`check ${module} can be passed with its drills, and a backup carries them to another device`, async ({
-    page,
-    browser,
-    site,
-  }) => {
-    await fixCheckSeed(page.context());
-    await open(page, `check/${module}/`);
-    await takeCheckMissingOne(page, module);
-    const attempts = await readStoredRows(page, 'check');
-    await open(page, 'practise/questions/');
-    await expect(page.getByText('passed, 9 of 10')).toBeVisible();
-    expect(await findAxeViolations(page, {})).toEqual([]);
-    await open(page, 'you/settings/');
-    const [download] = await Promise.all([
-      page.waitForEvent('download'),
-      page.getByRole('button', { name: 'Save a backup' }).click(),
-    ]);
-
-    const otherDevice = await browser.newPage();
-    await restoreBackup(otherDevice, site.url, readFileSync(await download.path(), 'utf8'));
-    expect(await readStoredRows(otherDevice, 'check')).toEqual(attempts);
-    await open(otherDevice, `${site.url}check/${module}/#${attempts[0]?.items.find((id) => id.includes('/'))}`);
-    await expect(otherDevice.getByRole('link', { name: 'See the lesson' })).toBeVisible();
-    await otherDevice.close();
-  });
-}
 
 test('if the drills can’t be loaded, their page says so and a check asks ten authored questions', async ({ page }) => {
   await page.route('**/build-drill-*.js', (route) =>

@@ -2,11 +2,10 @@
  * Makes a prediction for every figure in the articles, by touch or with the keyboard, and checks the figure's text
  * version.
  */
-import { getFigureRuns } from '#content/figures/figure.ts';
+import { assert } from '#base/assert.ts';
 import { expect } from '#tests/e2e/support/app-test.ts';
 import { findAxeViolations } from '#tests/e2e/support/axe.ts';
 import { pressWithKeyboard } from '#tests/e2e/support/keyboard.ts';
-import { tagWalkCases } from '#tests/e2e/support/walk.ts';
 import { test as sharedTabTest } from '#tests/e2e/support/shared-tab-test.ts';
 import { listExperiments, pressByTouch, playExperiment } from '#tests/e2e/support/play-experiment.ts';
 
@@ -14,12 +13,10 @@ import { listExperiments, pressByTouch, playExperiment } from '#tests/e2e/suppor
 const cases = ['5.1', '5.2', '5.3']
   .flatMap(listExperiments)
   .map((experiment, index) => ({ experiment, by: index % 2 === 0 ? 'touch' : 'keyboard' }));
-const getKinds = ({ experiment, by: inputMethod }: (typeof cases)[number]) => [
-  `${getFigureRuns(experiment.figure).length} runs by ${inputMethod}`,
-];
+assert(cases.length > 0, 'the course has figures with a prediction');
 
-for (const [{ experiment, by: inputMethod }, details] of tagWalkCases(cases, getKinds)) {
-  sharedTabTest(`the figure ${experiment.path} works by ${inputMethod} and as text`, details, async ({ page }) => {
+for (const { experiment, by: inputMethod } of cases) {
+  sharedTabTest(`the figure ${experiment.path} works by ${inputMethod} and as text`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await playExperiment(page, experiment, inputMethod === 'touch' ? pressByTouch : pressWithKeyboard);
     expect(await findAxeViolations(page, { resultTypes: ['violations'] })).toEqual([]);

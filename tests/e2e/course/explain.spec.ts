@@ -5,7 +5,7 @@ import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { repositoryRoot } from '#tests/support/built-site.ts';
 import { finishCardsBeforePrompt } from '#tools/screenshots/explain-scenes.ts';
 import { readSceneCourse } from '#tools/screenshots/studied-weeks.ts';
-import { expectAnnounced, expectFocusOn } from '../support/announcements.ts';
+import { expectFocusOn } from '../support/announcements.ts';
 import { expect, open, test, waitForAppStart } from '../support/app-test.ts';
 import { findAxeViolations } from '../support/axe.ts';
 import { gradeCard, reviewCounter, waitForReadingTime } from '../support/learner.ts';
@@ -15,7 +15,7 @@ import { restoreSceneStudy, studiedMorning } from '../support/studied-weeks.ts';
 test.use({ viewport: { width: 360, height: 640 }, reducedMotion: 'reduce', serviceWorkers: 'block' });
 
 const { content } = await readSceneCourse(repositoryRoot);
-const [prompt, otherPrompt] = (await content.prompts()).filter(({ concept }) => concept === 'partial-failure');
+const prompt = (await content.prompts()).find(({ concept }) => concept === 'partial-failure');
 const { points } = prompt!;
 const WORDS = 'We don’t know <yet>, so we retry with the same key.';
 
@@ -71,29 +71,6 @@ test('a review ends with a prompt, whose answer survives a reload, can be undone
   await press(page, 'Show a model answer');
   await expect(page.getByRole('checkbox', { name: /Missed last time/ })).toHaveCount(points.length - 2);
   await expect(point(page, 0)).not.toHaveAccessibleName(/Missed/);
-});
-
-test('a prompt can be suspended in a review, and unsuspended and answered on its concept’s page', async ({
-  page,
-  site,
-}) => {
-  await restoreSceneStudy(page, site.url, finishCardsBeforePrompt);
-  await open(page, 'review/#explain');
-  await buttonNamed(page, 'Suspend').click();
-  await expectFocusOn(page, markupToPlainText(otherPrompt!.prompt));
-  await buttonNamed(page, 'Not today').click();
-  await expectAnnounced(page, 'Postponed.');
-
-  await open(page, 'concepts/partial-failure/');
-  await page.getByRole('link', { name: /^Explain it/ }).click();
-  await buttonNamed(page, 'Unsuspend').click();
-  await buttonNamed(page, 'Suspend').waitFor();
-  await press(page, 'Show a model answer');
-  for (const index of points.keys()) await point(page, index).check();
-  await press(page, 'Done');
-  await expectFocusOn(page, `You covered ${points.length} of ${points.length} points`);
-  await buttonNamed(page, 'Next prompt').click();
-  await expectFocusOn(page, markupToPlainText(otherPrompt!.prompt));
 });
 
 test('Progress leads to practice that clears a weak idea, even across a reload', async ({ page, site }) => {

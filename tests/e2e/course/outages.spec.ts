@@ -1,50 +1,12 @@
-/**
- * A reader plays the on-call engineer in a real outage, from the alert to the closing card. After the course, Today
- * offers one outage a week.
- */
-import type { Page } from '@playwright/test';
+/** A reader plays the on-call engineer in a real outage, from the alert to the closing card. */
 import { DAY_MS } from '#study/scheduling/study-day.ts';
-import { restoreBackup } from '#tests/support/browser.ts';
-import { repositoryRoot } from '#tests/support/built-site.ts';
 import { clickButton } from '#tools/screenshots/scene.ts';
-import { sceneTime, readSceneCourse, simulateSceneStudy } from '#tools/screenshots/studied-weeks.ts';
-import { finishCourse } from '#tools/screenshots/tab-scenes.ts';
+import { sceneTime } from '#tools/screenshots/studied-weeks.ts';
 import { expect, open, waitForAppStart, test } from '../support/app-test.ts';
 import { expectAnnounced, expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { currentReviewCard, waitForReadingTime } from '../support/learner.ts';
-import { playOutage } from '../support/outage.ts';
 
 test.use({ reducedMotion: 'reduce' });
-
-const weeklyOutageLink = (page: Page) => page.getByRole('link', { name: /^This week’s real outage/ });
-
-/** Opens Today, `week` weeks after the scene's time, and returns the URL of the outage that it offers. */
-async function openTodayInWeek(page: Page, week: number): Promise<string> {
-  await page.context().clock.setFixedTime(sceneTime.at + week * 7 * DAY_MS);
-  await open(page, '');
-  return (await weeklyOutageLink(page).getAttribute('href')) ?? '';
-}
-
-test('after the course, Today offers an outage, and doesn’t offer another until the next week', async ({
-  page,
-  baseURL,
-}) => {
-  const { backup } = await simulateSceneStudy(await readSceneCourse(repositoryRoot), finishCourse);
-  await page.context().clock.setFixedTime(sceneTime.at);
-  await restoreBackup(page, baseURL ?? '', backup);
-  const firstOutageUrl = await openTodayInWeek(page, 0);
-  await weeklyOutageLink(page).click();
-  await playOutage(page);
-  await expect(page.getByRole('link', { name: /^Review (up to )?\d+ cards/ })).toBeVisible();
-  await page.getByRole('link', { name: 'All outages' }).click();
-  await expect(page.getByRole('link', { name: /✓ finished/ })).toBeVisible();
-  await open(page, 'practise/');
-  await expect(page.getByText('1 of 12 finished')).toBeVisible();
-  await page.getByRole('link', { name: 'Today', exact: true }).click();
-  await expect(page.getByRole('list', { name: 'If you have time' })).toBeVisible();
-  await expect(weeklyOutageLink(page)).toHaveCount(0);
-  expect(await openTodayInWeek(page, 1)).not.toBe(firstOutageUrl);
-});
 
 test('an outage is announced step by step, and its card comes back in the next review', async ({ page }) => {
   await page.context().clock.setFixedTime(sceneTime.at);
@@ -117,20 +79,4 @@ test('a source’s URL opens the outage’s ending, with the source, its design 
   await expect(page.getByLabel('Persistence')).toHaveValue('none');
   await page.locator('summary', { hasText: 'Real outages' }).click();
   await expect(page.getByRole('link', { name: /^Twilio, 2013/ })).toBeVisible();
-});
-
-test('search and the printed page include an outage’s evidence and answers', async ({ page }) => {
-  await open(page, 'search/');
-  await page.getByRole('searchbox').fill('undeleting files');
-  await page.getByRole('link', { name: /Matrix.org, 2025/ }).click();
-  await expect(page.getByText('You are on call')).toBeVisible();
-  await page.emulateMedia({ media: 'print' });
-  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
-  for (const pattern of [
-    /the log began to fail/,
-    /would stop at the first missing file/,
-    /^Two numbers matter for a backup/,
-  ]) {
-    await expect(page.getByText(pattern)).toBeVisible();
-  }
 });

@@ -54,18 +54,6 @@ test.describe('a run that changes its servers', () => {
     await expectWarning(main, main.getByRole('listitem').first(), /erases the history/);
   });
 
-  test('shows a warning in a lesson, even before its question is answered', async ({ page }) => {
-    await open(page, 'learn/5.2/changing-the-members/#mistyped-member');
-    const run = page.getByRole('figure', { name: 'A new member that nobody can reach' });
-    await expectWarning(run, run.getByRole('listitem').first(), /a removal cannot be undone/);
-  });
-
-  test('shows a warning under “At work”, even above a diagram of its messages', async ({ page }) => {
-    await open(page, 'learn/5.2/raft-elects-a-leader/#election');
-    const run = page.locator('#election');
-    await expectWarning(run, run.locator('svg').first(), /Killing members/);
-  });
-
   test('shows a warning when opened from the design tool', async ({ page }) => {
     await open(page, 'design/postgresql/');
     await page.getByRole('button', { name: 'Show the answers' }).click();

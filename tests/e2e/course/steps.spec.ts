@@ -8,6 +8,7 @@ import { readCoreSection, goToStep, hasThreeOptions, openStep } from '../support
 import { answerStep, findStepLayoutIssues, waitForStepReady, stepVerdict, stepDiagram } from '../support/steps.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
 import { buttonNamed } from '../support/own-cards.ts';
+import { tagWalkCases } from '../support/walk.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
@@ -82,35 +83,41 @@ const measureMinFontSize = (page: Page): Promise<number> =>
     ),
   );
 
-for (const path of ['5.1/slow-or-dead', '5.2/paxos-in-two-phases', '5.2/what-counts-as-committed']) {
-  test(`text in the diagrams of ${path} is at least 13 px on small phones, and grows with the text size`, async ({
-    page,
-  }) => {
-    const section = readCoreSection(path.slice(4));
-    await open(page, `learn/${path}/`);
-    await waitForSection(page);
-    for (const [width, textSize, minFontSizePx] of [
-      [360, 'usual', 13],
-      [320, 'usual', 13],
-      [360, 'larger', 14.8],
-    ] as const) {
-      await page.setViewportSize({ width, height: 740 });
-      await page.evaluate((size) => (document.documentElement.dataset['text'] = size), textSize);
-      for (const [index, step] of section.steps.entries()) {
-        if (!step.picture) continue;
-        await goToStep(page, section, index);
-        await waitForStepReady(page, step);
-        const description = `${step.id} at ${width} px with ${textSize} text`;
-        await expect.poll(() => measureMinFontSize(page), description).toBeGreaterThanOrEqual(minFontSizePx);
-        expect
-          .soft(
-            (await findStepLayoutIssues(page)).filter((issue) => !issue.endsWith('too tall')),
-            description,
-          )
-          .toEqual([]);
+const diagramPaths = ['5.1/slow-or-dead', '5.2/paxos-in-two-phases', '5.2/what-counts-as-committed'];
+const listDiagramKinds = (path: string) =>
+  readCoreSection(path.slice(4)).steps.flatMap(({ picture }) => picture?.kind ?? []);
+
+for (const [path, details] of tagWalkCases(diagramPaths, listDiagramKinds)) {
+  test(
+    `text in the diagrams of ${path} is at least 13 px on small phones, and grows with the text size`,
+    details,
+    async ({ page }) => {
+      const section = readCoreSection(path.slice(4));
+      await open(page, `learn/${path}/`);
+      await waitForSection(page);
+      for (const [width, textSize, minFontSizePx] of [
+        [360, 'usual', 13],
+        [320, 'usual', 13],
+        [360, 'larger', 14.8],
+      ] as const) {
+        await page.setViewportSize({ width, height: 740 });
+        await page.evaluate((size) => (document.documentElement.dataset['text'] = size), textSize);
+        for (const [index, step] of section.steps.entries()) {
+          if (!step.picture) continue;
+          await goToStep(page, section, index);
+          await waitForStepReady(page, step);
+          const description = `${step.id} at ${width} px with ${textSize} text`;
+          await expect.poll(() => measureMinFontSize(page), description).toBeGreaterThanOrEqual(minFontSizePx);
+          expect
+            .soft(
+              (await findStepLayoutIssues(page)).filter((issue) => !issue.endsWith('too tall')),
+              description,
+            )
+            .toEqual([]);
+        }
       }
-    }
-  });
+    },
+  );
 }
 
 async function swipe(page: Page, from: { x: number; y: number }, deltaX: number, deltaY: number): Promise<void> {
@@ -144,28 +151,34 @@ test('a dial can be tapped and dragged, but a swipe that scrolls never turns it'
   await expect(checkedRadio).toHaveAccessibleName(/^11\ss/);
 });
 
-for (const [width, height, textSize] of [
-  [320, 568, 'usual'],
+const dialScreens = [
   [320, 568, 'larger'],
+  [320, 568, 'usual'],
   [360, 740, 'larger'],
   [740, 360, 'usual'],
-] as const) {
-  test(`at ${width} × ${height} with ${textSize} text, a dial is in view with its diagram, and Submit is below the dial`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width, height });
-    await openStep(page, hasTimeoutDial);
-    await page.evaluate((size) => (document.documentElement.dataset['text'] = size), textSize);
-    const dial = page.getByRole('radiogroup');
-    const submitButton = buttonNamed(page, 'Submit');
-    const dialBox = (await dial.boundingBox())!;
-    const submitBox = (await submitButton.boundingBox())!;
-    expect(submitBox.y).toBeGreaterThanOrEqual(dialBox.y + dialBox.height);
-    await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
-    for (const element of [stepDiagram(page), dial, submitButton]) {
-      await expect(element).toBeInViewport({ ratio: 0.99 });
-    }
-  });
+] as const;
+
+for (const [[width, height, textSize], details] of tagWalkCases(dialScreens, ([x, y]) => [
+  x > y ? 'landscape' : 'portrait',
+])) {
+  test(
+    `at ${width} × ${height} with ${textSize} text, a dial is in view with its diagram, and Submit is below the dial`,
+    details,
+    async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      await openStep(page, hasTimeoutDial);
+      await page.evaluate((size) => (document.documentElement.dataset['text'] = size), textSize);
+      const dial = page.getByRole('radiogroup');
+      const submitButton = buttonNamed(page, 'Submit');
+      const dialBox = (await dial.boundingBox())!;
+      const submitBox = (await submitButton.boundingBox())!;
+      expect(submitBox.y).toBeGreaterThanOrEqual(dialBox.y + dialBox.height);
+      await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
+      for (const element of [stepDiagram(page), dial, submitButton]) {
+        await expect(element).toBeInViewport({ ratio: 0.99 });
+      }
+    },
+  );
 }
 
 test('on a step that has to scroll, no button covers the options', async ({ page }) => {
@@ -176,22 +189,6 @@ test('on a step that has to scroll, no button covers the options', async ({ page
   expect(buttonBox!.y).toBeGreaterThanOrEqual(optionsBox!.y + optionsBox!.height);
 });
 
-test('moves can be made on the board by touch, and a failed attempt is told where it went wrong', async ({ page }) => {
-  await openStep(page, ({ id }) => id === 'split-then-won');
-  const timers = page.locator('[data-board] [data-makes]').filter({ hasText: 'Times out' });
-  for (const movesLeft of ['3 moves', '2 moves']) {
-    await timers.first().click();
-    await expect(page.getByText(`${movesLeft} left.`)).toBeVisible();
-  }
-  await timers.first().tap();
-  await expect(stepVerdict(page)).toContainText('too few moves');
-  await buttonNamed(page, 'Undo').click();
-  await expect(page.getByRole('article').getByText('2 moves left.')).toBeVisible();
-  await expect(page.locator('main :focus')).toBeAttached();
-  await buttonNamed(page, 'Show answer').click();
-  await expect(page.getByText(/becomes leader in term 2/).first()).toBeVisible();
-});
-
 test('on a laptop, the diagram is beside the text', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   await openStep(page, (step) => hasThreeOptions(step) && step.picture !== undefined);
@@ -200,24 +197,6 @@ test('on a laptop, the diagram is beside the text', async ({ page }) => {
   );
   expect(diagramBox!.x + diagramBox!.width).toBeLessThan(textBox!.x);
   expect(diagramBox!.y).toBeCloseTo(textBox!.y, -1);
-});
-
-test('once answered, a step on retries links to the section on retry storms, and Back returns to the step', async ({
-  page,
-}) => {
-  await openStep(page, ({ id }) => id === 'budget-must-fit');
-  await buttonNamed(page, 'Show answer').click();
-  await page.getByRole('link', { name: 'The storm that feeds itself' }).last().click();
-  await expect(page).toHaveURL(/the-storm-that-feeds-itself\/$/);
-  await expect(page.locator('#ten-seconds-of-stall')).toBeVisible();
-  await page.goBack();
-  await expect(page.locator('#answer-to-budget-must-fit')).toBeVisible();
-});
-
-test('a link to a removed paragraph on overload opens the step that replaced it', async ({ page }) => {
-  await open(page, 'learn/5.1/work-nobody-waits-for/#reject-what-comes-too-late');
-  await expect(page).toHaveURL(/the-storm-that-feeds-itself\//);
-  await expect(page.locator('#a-limit-on-the-queue')).toBeVisible();
 });
 
 test('on a laptop, a step that fits does not make the page scroll', async ({ page }) => {

@@ -3,6 +3,7 @@
  */
 import type { Locator, Page } from '@playwright/test';
 import { getActionAuthoring } from '#authoring/actions.ts';
+import { assert } from '#base/assert.ts';
 import { getActionRules } from '#content/actions/actions.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
 import type { Lesson } from '#content/lessons/lesson.ts';
@@ -23,7 +24,6 @@ import {
   stepDiagram,
 } from '../support/steps.ts';
 import { findHorizontalOverflow, resizeViewport } from '../support/overflow.ts';
-import { tagWalkCases } from '../support/walk.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
 import { buttonNamed } from '../support/own-cards.ts';
 
@@ -127,19 +127,12 @@ async function walkThroughSection(page: Page, section: Lesson): Promise<void> {
   await expectToFitLargeScreens(page, 'the summary');
 }
 
-/** Returns the step's kind of action and kind of diagram. The sample of sections has to cover every kind. */
-const listStepKinds = ({ ask, picture }: Step): readonly string[] => [
-  ask && 'isSeveral' in ask && ask.isSeveral ? `${ask.kind} several` : (ask?.kind ?? 'read'),
-  picture?.kind ?? 'no picture of its own',
-];
+const sections = readStepSections();
+assert(sections.length > 0, 'the course has sections with steps');
 
-for (const [section, testDetails] of tagWalkCases(readStepSections(), ({ steps }) => steps.flatMap(listStepKinds))) {
-  test(
-    `every step of ${section.id} fits, and explains each wrong answer and the correct one`,
-    testDetails,
-    async ({ page }) => {
-      test.slow();
-      await walkThroughSection(page, section);
-    },
-  );
+for (const section of sections) {
+  test(`every step of ${section.id} fits, and explains each wrong answer and the correct one`, async ({ page }) => {
+    test.slow();
+    await walkThroughSection(page, section);
+  });
 }

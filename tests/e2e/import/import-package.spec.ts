@@ -1,7 +1,4 @@
-/**
- * A learner moves from Anki by importing a package. The last test syncs with a phone that still runs the real build of
- * 3c1a735d.
- */
+/** A learner moves from Anki by importing a package, or drops a large sheet on the page. */
 import type { Page } from '@playwright/test';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { buildAnkiPackage, ANKI_CREATION_DAY } from '#tests/optional/card-files/support/anki-packages.ts';
@@ -79,35 +76,4 @@ test('dropping a large sheet on a device that’s out of space changes nothing, 
   await buttonNamed(page, 'Import 2500 cards').tap();
   await page.getByRole('link', { name: 'See your cards' }).tap();
   await expect(page.getByRole('list', { name: 'Counts' })).toContainText('2500 cards');
-});
-
-test('several Markdown files are imported with their image, and a single line of prose is rejected', async ({
-  page,
-}) => {
-  await chooseImportFiles(page, { 'notes.md': Buffer.from('A majority, so two sets overlap.') });
-  await expect(importSummary(page)).toContainText('No cards were found in this Markdown');
-  await chooseImportFiles(page, {
-    'a.md': Buffer.from('## Lease?\n\n![](img/lock.png)'),
-    'b.md': Buffer.from('Q: Shard?\nA: A slice'),
-    'lock.png': createNoisePng(1),
-  });
-  await expect(page.getByText('1 image is included.')).toBeVisible();
-  await buttonNamed(page, 'Import 2 cards').tap();
-  await buttonNamed(page, 'Undo import').tap();
-  await expect(importSummary(page)).toContainText('Import undone');
-});
-
-test('an export waits to hear whether a package’s cards are going back, and says that it has no diagrams', async ({
-  page,
-}) => {
-  await chooseImportFiles(page, { 'renamed.zip': ankiPackage });
-  await buttonNamed(page, 'Import 2 cards').tap();
-  await buttonNamed(page, 'Undo import').waitFor();
-  await open(page, 'cards/?all');
-  for (const name of ['Select', 'All', 'Actions', 'Export for Anki']) await buttonNamed(page, name).tap();
-  await expect(buttonNamed(page, 'Export 2 cards')).toBeDisabled();
-  await page.getByRole('radio', { name: /^No/ }).check();
-  await expect(buttonNamed(page, 'Export 2 cards')).toBeEnabled();
-  await page.getByLabel(/^Include \d+ course cards/).check();
-  await expect(page.getByRole('dialog', { name: 'Export for Anki' })).toContainText(/leaves out the diagrams of \d+/);
 });

@@ -73,27 +73,3 @@ test('a deck is reviewed, updated with a reworded card that keeps its schedule, 
   await buttonNamed(page, 'Undo').tap();
   await expect(importedDeckLinks(page)).toContainText(['Ops Imported · 2 cards']);
 });
-
-test('updating a deck from an unrelated file with the same questions asks first, and the file can become its own deck', async ({
-  page,
-}) => {
-  await importFile(page, 'french.csv', 'Question,Answer\ndog,le chien\ncat,le chat');
-  await page.getByRole('link', { name: 'See your cards' }).tap();
-  await page.getByRole('link', { name: 'Update from a file' }).tap();
-  await page.getByText('Choose the newer version').waitFor();
-  await chooseImportFile(page, 'german.csv', 'Question,Answer\ndog,der Hund\ncat,die Katze');
-  await expect(page.getByRole('group', { name: /No card matches.*“French”/ })).toBeVisible();
-  await expect(buttonNamed(page, 'Import 2 cards')).toBeDisabled();
-  await page.getByRole('radio', { name: 'No, it’s a different deck' }).check();
-  await applyImport(page);
-  await page.getByRole('link', { name: 'See your cards' }).tap();
-  await expect(cardRows(page)).toHaveCount(2);
-  await page.getByRole('link', { name: 'Flashcards' }).tap();
-  await expect(importedDeckLinks(page)).toContainText(['German Imported · 2 cards', 'French Imported · 2 cards']);
-});
-
-test('the preview says that images on a website are only linked to', async ({ page }) => {
-  await open(page, 'cards/import/');
-  await chooseImportFile(page, 'ring.txt', '#html:true\nRing?\t<img src="https://example.org/ring.png">\nWhy?\tSo');
-  await expect(page.locator('main')).toContainText('1 row has images on a website');
-});

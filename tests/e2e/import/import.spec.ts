@@ -101,15 +101,3 @@ test('a learner imports a team’s sheet, reviews it the next day and passes it 
     await expect(statusMessage(colleague)).toHaveText('Added 3 cards to your reviews.');
   });
 });
-
-test('a sheet that may be a quiz can’t be imported until the learner says whether it is', async ({ page }) => {
-  await open(page, 'cards/import/');
-  const sheet = 'Tree?,pine,oak,willow,2\nGas?,helium,argon,ozone,3';
-  await chooseImportFile(page, 'plants.csv', Buffer.from(sheet));
-  await expect(page.getByText('First say whether these are multiple-choice questions.')).toBeVisible();
-  await expect(buttonNamed(page, 'Import 2 cards')).toBeDisabled();
-  await page.getByRole('radio', { name: 'Yes, and column 5 says which option is correct' }).check();
-  await expect(listItems(page, 'Preview')).toContainText([/C\. willow.*oak/s, /A\. helium.*ozone/s]);
-  await buttonNamed(page, 'Import 2 cards').tap();
-  await expect(statusMessage(page)).toHaveText('Added 2 cards to your reviews.');
-});

@@ -4,6 +4,7 @@ import { sample } from '#tests/released/samples.ts';
 import { restoreBackup } from '#tests/support/browser.ts';
 import { expect, open } from '../support/app-test.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
+import { tagWalkCases } from '../support/walk.ts';
 
 test.use({ viewport: { width: 360, height: 500 }, reducedMotion: 'reduce' });
 
@@ -80,8 +81,18 @@ async function followLink(link: Locator, viewReader: JSHandle<() => object>): Pr
   return viewHandle.jsonValue();
 }
 
-for (const { path, linkUrlPart, query, buttons = [], lateSelectors = [], isBackOnly, needsLearnerData } of listCases) {
-  test(`${path}${query ? ` with “${query}”` : ''} comes back as it was left`, async ({ page, sharedTab }) => {
+/** The router restores every list, so a list only runs code of its own for its search field and its buttons. */
+const listKinds = ({ path, linkUrlPart, query, buttons, lateSelectors, isBackOnly }: ListCase): readonly string[] =>
+  [
+    (query || buttons) && path,
+    !linkUrlPart && 'no links',
+    lateSelectors && 'loads late',
+    isBackOnly && 'Back only',
+  ].filter((kind) => typeof kind === 'string');
+
+for (const [listCase, tags] of tagWalkCases(listCases, listKinds)) {
+  const { path, linkUrlPart, query, buttons = [], lateSelectors = [], isBackOnly, needsLearnerData } = listCase;
+  test(`${path}${query ? ` with “${query}”` : ''} comes back as it was left`, tags, async ({ page, sharedTab }) => {
     if (needsLearnerData) await restoreBackup(page, sharedTab.url, sample('backup-ac334263.jsonl'));
     await open(page, path);
     for (const selector of lateSelectors) await expect(page.locator('main').locator(selector).first()).toBeAttached();

@@ -4,6 +4,7 @@ import { test } from '../support/shared-tab-test.ts';
 import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
 import { findHorizontalOverflow } from '../support/overflow.ts';
 import { fillNewCard, saveCard } from '../support/own-cards.ts';
+import { tagWalkCases } from '../support/walk.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
@@ -32,17 +33,24 @@ test('search says that a word wasn’t found anywhere, until the learner writes 
   await expectAnnounced(page, /^1 result/);
 });
 
-for (const [query, path] of [
+const searches = [
   ['latency', '/concepts/'],
   ['charged or not', '/puzzles/'],
   ['failure domain', '/questions/'],
-] as const) {
-  test(`the back arrow returns to the search from a result in ${path}, even after a reload`, async ({ page }) => {
-    await open(page, `search/?q=${encodeURIComponent(query)}`);
-    await page.getByRole('list', { name: 'Results' }).locator(`a[href^="${path}"]`).first().click();
-    await expect(page.getByRole('link', { name: 'Back to search' })).toBeAttached();
-    await page.reload();
-    await page.getByRole('link', { name: 'Back to search' }).click();
-    await expect(page.getByRole('searchbox')).toHaveValue(query);
-  });
+] as const;
+
+// These pages share their header.
+for (const [[query, path], details] of tagWalkCases(searches, () => ['header'])) {
+  test(
+    `the back arrow returns to the search from a result in ${path}, even after a reload`,
+    details,
+    async ({ page }) => {
+      await open(page, `search/?q=${encodeURIComponent(query)}`);
+      await page.getByRole('list', { name: 'Results' }).locator(`a[href^="${path}"]`).first().click();
+      await expect(page.getByRole('link', { name: 'Back to search' })).toBeAttached();
+      await page.reload();
+      await page.getByRole('link', { name: 'Back to search' }).click();
+      await expect(page.getByRole('searchbox')).toHaveValue(query);
+    },
+  );
 }

@@ -1,9 +1,8 @@
 /** The tabs are short, but all their content is still close at hand and keeps its URL. */
 import type { Page } from '@playwright/test';
-import { hasAdditions, isPinned } from '#tests/support/pinned-course.ts';
-import { expect, morningAfter, open, test } from '../support/app-test.ts';
+import { hasAdditions } from '#tests/support/pinned-course.ts';
+import { expect, open, test } from '../support/app-test.ts';
 import { readConceptPages, readModuleContent } from '../support/course.ts';
-import { readSection } from '../support/learner.ts';
 import { seedStudiedWeeks } from '../support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, contextOptions: { reducedMotion: 'reduce' } });
@@ -51,33 +50,6 @@ test('with disclosures closed, each tab stays within its word budget, on a phone
   }
 });
 
-test('everything in the course besides its lessons is one tap away from a tab', async ({ page }) => {
-  await open(page, 'learn/');
-  const texts = [
-    'START HERE',
-    'FOUNDATIONS COMPLETE',
-    'Leader election',
-    'SRE Discipline',
-    'Designing Data-Intensive Applications',
-    'Time, Clocks',
-    'Observability Theory',
-    'you didn’t even know existed',
-  ];
-  for (const text of texts) await expect(visibleText(page, text)).toBeHidden();
-  await page.locator('summary').tap();
-  for (const text of texts) await expect(visibleText(page, text)).toBeVisible();
-  await open(page, 'practise/');
-  await page.getByRole('link', { name: /^Key concepts/ }).tap();
-  for (const { name } of readConceptPages().concepts.filter(({ isKey }) => isKey)) {
-    await expect(page.getByRole('list', { name: 'Key concepts' }).getByText(name, { exact: true })).toBeVisible();
-  }
-  await open(page, 'practise/');
-  await page.getByRole('link', { name: /^Questions to ask/ }).tap();
-  for (const { text } of readConceptPages().questions.filter(({ id }) => isPinned(id))) {
-    await expect(page.locator('#table summary', { hasText: text })).toBeVisible();
-  }
-});
-
 test('a URL fragment expands its target, and a citation shows its collapsed source', async ({ page }) => {
   const sourceId = /\[@([\w-]+)/.exec(JSON.stringify(readModuleContent('5.1').module.didYouKnow))?.[1];
   for (const path of [
@@ -98,30 +70,6 @@ test('a URL fragment expands its target, and a citation shows its collapsed sour
     .tap();
   await expect(page.getByRole('dialog', { name: /^Source \d/ })).toBeInViewport();
 });
-
-for (const dayKind of ['new cards', 'due cards']) {
-  test(`Today, Practise, Progress and Flashcards show the same count on a day with ${dayKind}`, async ({
-    page,
-    site,
-  }) => {
-    const readCount = async (path: string, countPattern: RegExp): Promise<number> => {
-      await open(page, path);
-      await expect(main(page)).toContainText(countPattern, { useInnerText: true });
-      return Number(countPattern.exec(await main(page).innerText())?.[1]);
-    };
-    if (dayKind === 'new cards') {
-      await readSection(page, 'learn/5.1/two-machines-is-enough/');
-      await page.context().clock.setFixedTime(morningAfter(1));
-    } else await seedStudiedWeeks(page, site.url);
-    const todayCount = await readCount('', /(\d+)\s+cards/);
-    expect(todayCount).toBeGreaterThan(0);
-    expect({
-      practise: await readCount('practise/', /(\d+) today/),
-      you: await readCount('you/', /today, with (?:up to )?(\d+) cards/),
-      cards: await readCount('cards/?show=due', /Cram\s+(\d+) cards/),
-    }).toEqual({ practise: todayCount, you: todayCount, cards: todayCount });
-  });
-}
 
 test('on the narrowest phone nothing in a module’s card is cut off, even with the largest text, and a concept opens', async ({
   page,

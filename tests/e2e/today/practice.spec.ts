@@ -1,13 +1,10 @@
 /** Today's practice. The learner has read the lesson on latency, but hasn't taken its quiz or solved its puzzle. */
 import type { Page } from '@playwright/test';
 import { waitForRememberedDays } from '#tests/support/browser.ts';
-import { takeCase } from '#tools/screenshots/case-scenes.ts';
-import { expectFocusOn } from '../support/announcements.ts';
 import { expect, open, test } from '../support/app-test.ts';
-import { listDailyCases } from '../support/case-taker.ts';
 import { holdRequests } from '../support/hold-requests.ts';
 import { answerQuiz, planOpenQuiz } from '../support/quiz-taker.ts';
-import { restoreSceneStudy, seedStudiedWeeks, studiedMorning } from '../support/studied-weeks.ts';
+import { seedStudiedWeeks } from '../support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 640 } });
 
@@ -40,22 +37,6 @@ test('three tasks and the main button fit a small phone, and the practice row le
   await notTodayButton(page).tap();
   await expect(practiceRow(page)).toContainText('3 of 5');
   await expect(page.locator('main a[href*="/quiz/"]')).toHaveCount(0);
-});
-
-test('Not today says what’s left, outlasts a reload, and lets the puzzle go first tomorrow', async ({ page, site }) => {
-  // A case that's waiting would go ahead of both the quiz and the puzzle that are put off.
-  await restoreSceneStudy(page, site.url, async (learner, course) => {
-    learner.goTo(4);
-    for (const { id } of listDailyCases()) await takeCase(learner, course, id, true);
-  });
-  await openToday(page);
-  await notTodayButton(page).press('Enter');
-  await expectFocusOn(page, /\d+ minutes/);
-  await page.reload();
-  await expect(practiceRow(page)).toContainText('Put off for today');
-  await page.clock.setFixedTime(studiedMorning.getTime() + 86_400_000);
-  await page.reload();
-  await expect(practiceRow(page).getByRole('link')).toHaveAttribute('href', /\/puzzles\//);
 });
 
 test('Not today works if it’s tapped before the app has started', async ({ page, site }) => {

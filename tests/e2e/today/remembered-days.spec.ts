@@ -12,6 +12,7 @@ import { captureElementStyles } from '#tests/e2e/support/element-styles.ts';
 import { restoreStudiedWeeks, seedStudiedWeeks, studiedMorning } from '../support/studied-weeks.ts';
 import { joinSync, syncNow } from '../support/syncing.ts';
 import { holdRequests } from '../support/hold-requests.ts';
+import { tagWalkCases } from '../support/walk.ts';
 
 const reviewButton = (page: Page) => page.locator('main section div > a[href*="review/"]').first();
 const rememberedContent = (page: Page) => page.locator('[data-remembered] > *');
@@ -61,16 +62,20 @@ async function expectNothingBeforeStart(page: Page): Promise<void> {
   await waitForLogRead(page);
 }
 
-for (const [device, viewport] of Object.entries({
-  phone: { width: 360, height: 740 },
-  laptop: { width: 1280, height: 800 },
-})) {
-  test(`on a ${device}, nothing moves or changes when the app takes over after a restore`, async ({ page, site }) => {
-    await restoreStudiedWeeks(page, site.url);
-    await waitForRememberedDays(page);
-    await page.setViewportSize(viewport);
-    expect(await expectSameAfterStart(page)).toMatch(/^Review \d+ cards/);
-  });
+const viewports = Object.entries({ laptop: { width: 1280, height: 800 }, phone: { width: 360, height: 740 } });
+
+// The tests below make the same comparison on a larger phone, so the sample only needs the laptop.
+for (const [[device, viewport], details] of tagWalkCases(viewports, () => ['restore'])) {
+  test(
+    `on a ${device}, nothing moves or changes when the app takes over after a restore`,
+    details,
+    async ({ page, site }) => {
+      await restoreStudiedWeeks(page, site.url);
+      await waitForRememberedDays(page);
+      await page.setViewportSize(viewport);
+      expect(await expectSameAfterStart(page)).toMatch(/^Review \d+ cards/);
+    },
+  );
 }
 
 test.describe('after three weeks of study', () => {
@@ -231,11 +236,4 @@ test.describe('after three weeks of study', () => {
       await expect(currentReviewCard(page)).toBeVisible();
     });
   }
-
-  test('a learner whose device has lost the returning flag is recognised again after one start', async ({ page }) => {
-    await page.evaluate(() => localStorage.setItem('quorum.first', '{}'));
-    await open(page, 'practise/');
-    await expect(page.locator('html')).toHaveAttribute('data-returning');
-    await waitForRememberedDays(page);
-  });
 });

@@ -365,6 +365,18 @@ test('skipped sections are described as done, not as read', async () => {
   screen.getByText('done · ready for the check');
 });
 
+test('after the last check, the record offers the closing section, which ends with the table of questions', async () => {
+  services = fakeServices(content);
+  const closing = { module: '5.3', section: modules[2]!.deeper.find(({ isClosing }) => isClosing)!.id };
+  for (const { id } of modules) await takeCheck(id, 9);
+  await showScreen(courseEndScreen);
+  await waitUntil(() => expect(document.querySelector(`a[href="/learn/5.3/${closing.section}/"]`)).not.toBeNull());
+  await showScreen(lessonScreen, closing);
+  await screen.findByRole('link', { name: /^A question to ask.*What if this call fails\?/ });
+  await finishSection(closing);
+  expect(screen.getAllByRole('rowheader', { name: /\?$/ })).toHaveLength(6);
+});
+
 test('the course record doesn’t lead to anything optional if the closing section was read before the last check', async () => {
   services = fakeServices(content);
   await logAMinuteLater({

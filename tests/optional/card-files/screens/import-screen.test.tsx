@@ -4,7 +4,7 @@ import { failed } from '#base/result.ts';
 import { importScreen } from '#optional/card-files/screens/import-screen.tsx';
 import { toNamedImportDecks } from '#view/screens/cards/named-decks.ts';
 import { readCardList } from '#device/services/cards/read-card-list.ts';
-import { exportToTable } from '#tests/optional/card-files/support/card-files.ts';
+import { buildLargeSheet, exportToTable } from '#tests/optional/card-files/support/card-files.ts';
 import { type FakeServices, fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { createTextTasks } from '#optional/card-files/worker/import/text-requests.ts';
@@ -13,6 +13,9 @@ import { withManyCards } from '#tests/support/many-cards.ts';
 import { deleteCard, editCard, importCards, incomingCard } from '#tests/support/own-cards.ts';
 import { press } from '#tests/support/press.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
+import { createNoisePng } from '#tests/support/images.ts';
+import { appendTestEvents } from '#tests/support/studying.ts';
 
 const content = fixtureContent(withManyCards(3));
 let services: FakeServices;
@@ -37,6 +40,14 @@ async function pasteRows(value: string): Promise<void> {
   await press('Preview rows');
 }
 
+/** Opens a fresh import screen, and chooses files with these names and contents. */
+async function chooseFiles(contents: Readonly<Record<string, BlobPart>>): Promise<void> {
+  cleanup();
+  const { container } = await renderScreen(importScreen, {}, services);
+  const files = Object.entries(contents).map(([name, part]) => new File([part], name));
+  fireEvent.change(container.querySelector('[type=file]')!, { target: { files } });
+}
+
 /** Pastes rows, and confirms that they're a newer version of the deck that was pasted before. */
 async function pasteNewerVersion(value: string): Promise<void> {
   await pasteRows(value);
@@ -46,6 +57,7 @@ async function pasteNewerVersion(value: string): Promise<void> {
 
 const typeDeckName = async (value: string) =>
   fireEvent.input(await screen.findByLabelText('Deck name'), { target: { value } });
+const isBlocked = () => screen.getByRole('button', { name: /^Import \d|^Update$/ }).hasAttribute('aria-disabled');
 const readDeckNames = async () => toNamedImportDecks(await readList()).map(({ name }) => name);
 
 test('an app update isn’t offered while it would discard the preview', async () => {
@@ -352,4 +364,93 @@ test('a new deck gets the name that its file declares, but an update keeps the d
   fireEvent.click(await screen.findByRole('radio', { name: 'Yes, update those cards' }));
   await screen.findByText('This updates your deck “Team”.');
   expect(screen.getByLabelText<HTMLInputElement>('Deck name').value).toBe('Team');
+});
+
+test('a sheet that may be a quiz can’t be imported until the learner says whether it is', async () => {
+  await pasteRows('Tree?,pine,oak,willow,2\nGas?,helium,argon,ozone,3');
+  await screen.findByText('First say whether these are multiple-choice questions.');
+  expect(isBlocked()).toBe(true);
+  fireEvent.click(screen.getByRole('radio', { name: 'Yes, and column 5 says which option is correct' }));
+  await screen.findByText(/C\. willow/);
+  await press('Import 2 cards');
+  await screen.findByText('Added 2 cards to your reviews.');
+  expect(await readOwnCardLines()).toMatchObject(
+    [/A\. helium.*→ ozone$/s, /→ oak$/].map((line) => expect.stringMatching(line)),
+  );
+});
+
+test('updating a deck from an unrelated file asks first, and the file can become its own deck', async ({
+  onTestFinished,
+}) => {
+  const { import: deck } = await importCards(
+    services,
+    [incomingCard({ prompt: 'dog', answer: 'chien' })],
+    'mine',
+    'french.csv',
+  );
+  history.replaceState(null, '', `/cards/import/?update=${deck.id}`);
+  onTestFinished(() => history.replaceState(null, '', '/'));
+  await chooseFiles({ 'german.csv': 'Question,Answer\ndog,Hund' });
+  await screen.findByRole('group', { name: /No card matches.*“French”/ });
+  expect(isBlocked()).toBe(true);
+  fireEvent.click(screen.getByRole('radio', { name: 'No, it’s a different deck' }));
+  await expect.poll(isBlocked).toBe(false);
+  await press('Import 1 card');
+  await screen.findByRole('button', { name: 'Undo import' });
+  expect((await readDeckNames()).toSorted()).toEqual(['French', 'German']);
+});
+
+test('a conflict shows both versions formatted, with the difference marked', async () => {
+  const buildRows = (ending: string) => `#separator:tab\n#html:true\nQuorum?\tA <b>majority</b> of ${ending}`;
+  await pasteRows(buildRows('nodes'));
+  await press('Import 1 card');
+  await screen.findByRole('button', { name: 'Undo import' });
+  await editCard(services, 'Quorum?', { answer: 'A **majority** of the voters' });
+  await pasteNewerVersion(buildRows('the servers'));
+  const listTexts = (tag: string) =>
+    Array.from(screen.getByRole('group', { name: 'Quorum?' }).querySelectorAll(tag), ({ textContent }) => textContent);
+  await expect.poll(() => listTexts('strong')).toEqual(['Mine', 'majority', 'The file’s', 'majority']);
+  expect(listTexts('mark')).toEqual(['voters', 'servers']);
+});
+
+test('the preview says that images on a website are only linked to, and the result names the daily limit', async () => {
+  await appendTestEvents(services, { kind: 'settingChanged', name: 'newCardsPerDay', value: 3 });
+  await pasteRows('#html:true\nRing?\t<img src="https://example.org/ring.png">\nWhy?\tSo');
+  await screen.findByText(/1 row has images on a website/);
+  await press('Import 2 cards');
+  await screen.findByText(/up to 3 new cards a day/);
+});
+
+test('several Markdown files are imported with their image, and a single line of prose is rejected', async () => {
+  await chooseFiles({ 'notes.md': 'A majority, so two sets overlap.' });
+  await screen.findAllByText(/^No cards were found in this Markdown/);
+  await chooseFiles({
+    'a.md': '## Lease?\n\n![](img/lock.png)',
+    'b.md': 'Q: Shard?\nA: A slice',
+    'lock.png': new Uint8Array(createNoisePng(1)),
+  });
+  await screen.findByText(/1 image is included/);
+  await press('Import 2 cards', 'Undo import');
+  await screen.findByText(/^Import undone/);
+});
+
+test('an Obsidian schedule can be continued', async () => {
+  await chooseFiles({ 'notes.md': 'Lease?::A lock\n<!--SR:!2027-01-01,50,270-->' });
+  fireEvent.click(await screen.findByRole('radio', { name: /^Yes, continue/ }));
+  await press('Import 1 card');
+  await screen.findByRole('button', { name: 'Undo import' });
+  // 1 January is 40 days away.
+  const dueDay = toStudyDay(services.clock.now()) + 40;
+  expect(await unwrapValue(services.progress.rows('card'))).toMatchObject([{ dueDay }]);
+});
+
+test('the cards and skipped rows of a sheet all arrive, even if the worker needs several messages for them', async () => {
+  // Both counts exceed `ITEMS_PER_CHUNK`.
+  const sheet = [buildLargeSheet(600), ...Array.from({ length: 600 }, (_, index) => `Open ${index}?,,`)].join('\n');
+  await chooseFiles({ 'team.csv': sheet });
+  await findHeadline('Found 600 new cards. 600 rows are skipped.');
+  await press('Import 600 cards');
+  await screen.findByText('Added 600 cards to your reviews.');
+  await chooseFiles({ 'team.csv': sheet });
+  await screen.findAllByText(/600 cards.*(unchanged|already)/);
 });

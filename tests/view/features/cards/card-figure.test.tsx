@@ -3,8 +3,9 @@ import { expect, test } from 'vitest';
 import type { AnswerFigure } from '#content/questions/card.ts';
 import { CardFace } from '#view/features/cards/card-face.tsx';
 import { ServicesContext } from '#device/services/services.ts';
-import { fakeServices } from '#tests/support/fake-services.tsx';
+import { fakeServices, renderWithServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
+import { createPinnedContent } from '#tests/support/pinned-course.ts';
 
 const figure: AnswerFigure = {
   kind: 'sequence',
@@ -56,4 +57,15 @@ test('the answer is shown even if its figure cannot be loaded', async () => {
   reveal();
   expect(container.textContent).not.toBe(questionText);
   expect(screen.queryByRole('img')).toBeNull();
+});
+
+test.each([
+  ['second-vote-may-overturn', /^crash$/, 1],
+  ['skewed-stamp-beats-later-write', /\(dropped\)$/, 0],
+])('a cross only marks a fault, so the figure of %s, which says %s, has %i', async (id, label, crossCount) => {
+  const course = createPinnedContent();
+  const card = (await course.deck()).cards.find((candidate) => candidate.id === id)!;
+  const { container } = renderWithServices(fakeServices(course), <CardFace card={card} isShown />);
+  await screen.findByText(label);
+  expect(container.querySelectorAll('path[d="M-5-5L5 5M5-5L-5 5"]')).toHaveLength(crossCount);
 });

@@ -13,9 +13,11 @@ import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import { createPinnedContent } from '#tests/support/pinned-course.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { appendTestEvents } from '#tests/support/studying.ts';
+import { markupToPlainText } from '#content/text/markup.ts';
 
 const content = createPinnedContent();
-const prompt = (await content.prompts()).find(({ concept }) => concept === 'latency')!;
+const prompts = (await content.prompts()).filter(({ concept }) => concept === 'latency');
+const prompt = prompts[0]!;
 const WORDS = 'Because light is slow';
 let services: FakeServices;
 
@@ -74,6 +76,26 @@ test('a letter goes to the field instead of undoing the last step, until the poi
   await press('Show a model answer');
   fireEvent.keyDown(document.activeElement!, { key: 'u' });
   await expect.poll(() => readEvents('cardResumed')).toHaveLength(1);
+});
+
+test('a prompt can be suspended in a review, and unsuspended and answered on its concept’s page', async () => {
+  const expectFocusOn = (text: string) => expect.poll(() => document.activeElement?.textContent).toContain(text);
+  const otherPromptText = markupToPlainText(prompts[1]!.prompt);
+  await openReview();
+  await press('Suspend');
+  await expectFocusOn(otherPromptText);
+  await press('Not today');
+  await screen.findByText(/^Postponed\./, { selector: '[role=status], [role=status] *' });
+
+  await openPromptPage();
+  await press('Unsuspend');
+  await screen.findByRole('button', { name: 'Suspend' });
+  await press('Show a model answer');
+  for (const point of await screen.findAllByRole('checkbox')) fireEvent.click(point);
+  await press('Done');
+  await expectFocusOn(`You covered ${prompt.points.length} of ${prompt.points.length} points`);
+  await press('Next prompt');
+  await expectFocusOn(otherPromptText);
 });
 
 test('an unmarked answer is still in its field on later days, and a marked one isn’t', async () => {

@@ -6,6 +6,8 @@ import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
 import { progressScreen } from '#view/screens/progress/progress-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { appendTestEvents } from '#tests/support/studying.ts';
+import { outageScreen } from '#view/screens/outages/outage-screen.tsx';
+import { createPinnedContent } from '#tests/support/pinned-course.ts';
 
 /** Waits for the print view's code to load. */
 const waitForPrintView = () => act(async () => {});
@@ -76,6 +78,14 @@ test('a printed module has its own page, and then every section', async () => {
   expect(queryPrintView()?.dataset['print']).toBe('also');
   expect(withinPrintView().getByRole('heading', { level: 2, name: 'Two harbours' })).toBeTruthy();
   expect(withinPrintView().getByRole('heading', { level: 3, name: 'On the water' })).toBeTruthy();
+});
+
+test('a printed outage has its evidence, its answers and its lesson', async () => {
+  await renderScreen(outageScreen, { id: 'matrix-2025' }, fakeServices(createPinnedContent()));
+  await printScreen();
+  for (const text of [/the log began to fail/, /would stop at the first missing file/, /^Two numbers matter/]) {
+    withinPrintView().getByText(text);
+  }
 });
 
 test('printing the Progress screen gives the course record, with the date, sections, checks and concepts', async () => {

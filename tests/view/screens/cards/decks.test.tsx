@@ -175,6 +175,17 @@ test('an export that’s going back to Anki leaves out the unedited cards that c
   expect(services.savedFiles[0]?.text.match(/(?<=\tBirds\t)[^\t]+/g)?.toSorted()).toEqual(['Mine 2?', 'Written?']);
 });
 
+test('an export that isn’t going back to Anki has every card, and says that it leaves out the course’s diagrams', async () => {
+  services = fakeServices(createPinnedContent());
+  await importCards(services, numberedCards(2), 'mine', 'birds.apkg');
+  await openPath('/cards/?all');
+  await press('Select', 'All', 'Actions', 'Export for Anki');
+  fireEvent.click(await screen.findByRole('radio', { name: /^No/ }));
+  expect(screen.getByRole('button', { name: 'Export 2 cards' }).getAttribute('aria-disabled')).toBeNull();
+  fireEvent.click(screen.getByLabelText(/^Include \d+ course cards/));
+  screen.getByText(/leaves out the diagrams of \d+/);
+});
+
 test('a removed deck comes back under its name when its cards are restored', async () => {
   const plan = await importCards(services, numberedCards(2));
   await appendTestEvents(services, buildDeckNamedEvent(plan.import, 'Locks', 'named'));

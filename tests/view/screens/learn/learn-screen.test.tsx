@@ -6,6 +6,7 @@ import { ContentUnavailable } from '#device/services/content/content-service.ts'
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
+import { createPinnedContent } from '#tests/support/pinned-course.ts';
 
 const appendEvents = (services: FakeServices, ...bodies: EventBody[]) =>
   act(async () => void (await unwrapValue(services.progress.append(bodies, services.clock.now()))));
@@ -17,6 +18,20 @@ test('the track page says what the track is about, where it leads and what to re
   for (const text of ['Books', 'Papers', 'START', 'END', 'Next steps', 'Ships are safe in harbour.']) {
     expect(screen.getByText(text).closest('details')?.open, text).toBe(false);
   }
+});
+
+test('our course’s one collapsed row has its topics, its reading and where it leads', async () => {
+  const content = createPinnedContent();
+  const [{ track }, { modules }] = await Promise.all([content.front(), content.track()]);
+  await renderScreen(learnScreen, {}, fakeServices(content));
+  const { textContent } = screen.getByText('About this course').closest('details')!;
+  const texts = [
+    modules[1]!.topics[0],
+    ...track.leadsTo.map(({ name }) => name),
+    'Designing Data-Intensive',
+    'Time, Clocks',
+  ];
+  for (const text of texts) expect(textContent).toContain(text);
 });
 
 test('a module goes from open to started, read and passed, which earns its badge', async () => {

@@ -126,3 +126,17 @@ test('the wrap-up links back to the article, and a finished article links straig
   await press('Go to wrap-up');
   await waitForSectionSaved();
 });
+
+test('a card made from a selection has no stray space where two citations were', async () => {
+  services = fakeServices(
+    fixtureContent((fixture) => {
+      fixture.sources.push({ ...fixture.sources[0]!, id: 'tides-2001' });
+      const text = 'A ferry has to wait for the tide before it can leave the harbour [@harbour-1999] [@tides-2001].';
+      fixture.section.screens[0]!.blocks.push({ kind: 'paragraph', id: 'cited', text });
+    }),
+  );
+  await openInNewHistoryEntry(services);
+  getSelection()!.selectAllChildren(document.querySelector('#cited sup + sup')!.closest('p')!);
+  await press('Make a card');
+  expect((await screen.findByLabelText<HTMLTextAreaElement>('Answer')).value).toMatch(/harbour\.$/);
+});

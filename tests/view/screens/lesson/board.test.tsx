@@ -1,11 +1,13 @@
 import { fireEvent, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import { getFixtureAsk, convertToSteps, getFixtureStep } from '#tests/authoring/steps-fixture.ts';
-import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
+import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { press } from '#tests/support/press.ts';
 import { appendTestEvents } from '#tests/support/studying.ts';
 import { readLogLines, openInNewHistoryEntry, reloadSection } from './reader.ts';
+import { createPinnedContent } from '#tests/support/pinned-course.ts';
+import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
 
 const DROP_BUTTON = /^Drop a message/;
 const BOARD_STEP_ID = 'lose-the-receipt';
@@ -108,4 +110,17 @@ test('moves that won before a board was rewritten still count as correct, and th
   // '7 7' stands for moves that were logged for an earlier version of the board.
   await resumeAt(BOARD_STEP_ID, '7 7');
   expect(screen.getByRole('article').textContent).toMatch(/is lost on its way to the customer\.Correct\./);
+});
+
+test('a wasted move is told that it left too few moves', async () => {
+  const course = createPinnedContent();
+  const section = (await course.module('5.2'))!.sections.find(({ id }) => id === 'raft-elects-a-leader')!;
+  history.replaceState(null, '', `/learn/5.2/${section.id}/`);
+  await renderScreen(lessonScreen, { module: '5.2', section: section.id }, fakeServices(course));
+  await press(`Go to step ${section.steps.findIndex(({ id }) => id === 'split-then-won') + 1}`);
+  for (const movesLeft of [/4 moves/, /3 moves left/, /2 moves left/]) {
+    await screen.findAllByText(movesLeft);
+    fireEvent.click((await screen.findAllByRole('button', { name: /times\sout/i }))[0]!);
+  }
+  await waitForFocusedText(/too few moves/);
 });

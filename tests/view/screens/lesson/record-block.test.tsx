@@ -99,3 +99,13 @@ test('if the records aren’t on the device yet, the section says so and the res
   expect(await screen.findByText(/will appear here once you’re online/)).toBeTruthy();
   expect(screen.getByText('So it waited.')).toBeTruthy();
 });
+
+test.each([
+  ['an unanswered question', validRecord(), { ask }, 'li'],
+  ['a diagram of its messages', validRecordWithMessages(), {}, 'svg'],
+])('a run with %s begins by saying what its commands can destroy', async (_, record, question, firstLineSelector) => {
+  await renderLesson(createServices({ ...record, canDestroy: 'They sink the ferry.' }, question));
+  const warning = (await screen.findByText(/They sink the ferry/)).closest('[role=note]')!;
+  expect(warning.textContent).toContain('scratch servers');
+  expect(warning.closest('figure')!.querySelector(`div[role=note], ${firstLineSelector}`)).toBe(warning);
+});

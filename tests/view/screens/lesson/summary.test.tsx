@@ -97,6 +97,20 @@ test('Go deeper links to the section’s extra puzzles and outages, and says whi
   expect(getLinkPath('Outage: The night of the fog')).toBe('/outages/fog/');
 });
 
+test('Go deeper ends with the further reading', async () => {
+  const furtherReading = [{ source: 'harbour-1999', text: 'Chapter 6 is about tides.' }];
+  services = fakeServices(
+    fixtureContent((fixture) => {
+      convertToStepsWithSummary(fixture);
+      Object.assign(fixture.section, { furtherReading });
+    }),
+  );
+  await openInNewHistoryEntry(services);
+  await press('Skip section');
+  await findTakeawayHeading();
+  expect(expandDetails('Go deeper').textContent).toMatch(/Further reading.*The Harbour Book.*Chapter 6/s);
+});
+
 test('a wrap-up with a concept card omits the takeaway and the points that repeat the card, but the summary page has them', async () => {
   const points = ['The card says this too.', 'Only the section says this.'];
   services = fakeServices(

@@ -14,6 +14,11 @@ import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fa
 import { unwrapValue } from '#tests/support/stores.ts';
 import { appendTestEvents } from '#tests/support/studying.ts';
 import { createPinnedContent } from '#tests/support/pinned-course.ts';
+import type { Screen } from '#view/features/page/screen.ts';
+import { cardsScreen } from '#view/screens/cards/cards-screen.tsx';
+import { practiseScreen } from '#view/screens/practise/practise-screen.tsx';
+import { todayScreen } from '#view/screens/today/today-screen.tsx';
+import { createDailyLearner } from '#tests/support/daily-learner.ts';
 
 const content = createPinnedContent();
 const [track, deck] = await Promise.all([content.track(), content.deck()]);
@@ -117,4 +122,30 @@ test('Progress, Today and Learn agree on what’s done, what remains and what co
   )!;
   expect(render(<CoursePath day={day} />).container.textContent).toContain(`${doneText} done`);
   expect(day.plan.step).toMatchObject({ section: { id: nextSection!.section } });
+});
+
+test.each([
+  ['new', 0],
+  ['due', 8],
+])('Today, Practise, Progress and Flashcards show the same count on a day with %s cards', async (_, studiedDays) => {
+  const learner = await createDailyLearner(content);
+  await learner.read(sectionRefs[0]!.module, sectionRefs[0]!.section);
+  for (let day = 0; day < studiedDays; day++) {
+    await learner.finishDay();
+    learner.wait(1);
+  }
+  learner.wait(1);
+  const readCount = async <Data,>(shown: Screen<Data>, pattern: RegExp, query = '') => {
+    cleanup();
+    history.replaceState(null, '', `/${query}`);
+    await renderScreen(shown, {}, { ...fakeServices(content), ...learner.services });
+    const main = screen.getByRole('main');
+    await expect.poll(() => main.textContent).toMatch(pattern);
+    return Number(pattern.exec(main.textContent)![1]);
+  };
+  const count = await readCount(todayScreen, /Review (?:up to )?(\d+)\scards/);
+  expect(count).toBeGreaterThan(0);
+  expect(await readCount(practiseScreen, /(\d+) today/)).toBe(count);
+  expect(await readCount(progressScreen, /today, with (?:up to )?(\d+)\scards/)).toBe(count);
+  expect(await readCount(cardsScreen, /Cram\s*(\d+)\scards/, '?show=due')).toBe(count);
 });

@@ -10,9 +10,12 @@ import { reviewScreen } from '#view/screens/review/review-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { generateCardIds, withManyCards } from '#tests/support/many-cards.ts';
-import { importCards, incomingCard } from '#tests/support/own-cards.ts';
+import { importCards, incomingCard, numberedCards } from '#tests/support/own-cards.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { appendGrade, appendTestEvents } from '#tests/support/studying.ts';
+import { todayScreen } from '#view/screens/today/today-screen.tsx';
+import { listOwnCardIds } from '#study/planner/collection.ts';
+import { press } from '#tests/support/press.ts';
 
 let services: FakeServices;
 
@@ -211,4 +214,49 @@ test('the ending names a concept that the review has mastered, but only that onc
   await grade('Again');
   await grade('Good');
   await screen.findByText(/^Crossing is no longer mastered: you remember 0 of .* and need 1\.$/);
+});
+
+async function knowAll(count: number): Promise<void> {
+  for (let position = 1; position <= count; position++) {
+    await screen.findByText(`${position} of ${count}`);
+    await clickWhenEnabled('Show answer');
+    await clickWhenEnabled(/^Good/);
+  }
+}
+
+test('the ending and Today say how many more cards are due, and the learner can go on until none are left', async () => {
+  await setUpOwnCards(...numberedCards(17).map(({ text }) => text));
+  const ids = listOwnCardIds(await unwrapValue(services.progress.row('ownDeck', 'all')));
+  for (const card of ids) await appendGrade(services, card);
+  await appendTestEvents(services, { kind: 'settingChanged', name: 'minutesPerDay', value: 5 });
+  services.advanceTime({ days: 10 });
+  await reload();
+  await knowAll(15);
+  await screen.findByText('Done for today');
+  screen.getByText(/^2 more cards are due/);
+  cleanup();
+  await renderScreen(todayScreen, {}, services);
+  await screen.findByText(/^2 more cards are due/);
+  expect(screen.getByRole('link', { name: 'Study more' }).getAttribute('href')).toBe('/review/#more');
+  history.replaceState(null, '', '/review/#more');
+  await reload();
+  await screen.findByText('1 of 2');
+  history.replaceState(null, '', '/review/');
+  await reload();
+  await press('Study more');
+  await knowAll(2);
+  await screen.findByText('Done for today');
+  expect(screen.queryByRole('button', { name: 'Study more' })).toBeNull();
+});
+
+test('a filtered review says when the daily limit holds its new cards back', async () => {
+  await setUpOwnCards(...[1, 2, 3].map((n) => ({ prompt: `Port ${n}?`, answer: 'Open', tags: ['net'] })));
+  await appendTestEvents(services, { kind: 'settingChanged', name: 'newCardsPerDay', value: 2 });
+  history.replaceState(null, '', '/review/?tag=net');
+  await reload();
+  await knowAll(2);
+  await screen.findByText('Done with these cards');
+  history.replaceState(null, '', '/review/?tag=net&show=new');
+  await reload();
+  await screen.findByText(/on hold because your limit is 2 new cards a day/);
 });

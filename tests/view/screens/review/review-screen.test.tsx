@@ -1,5 +1,5 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { openVisitRecord } from '#device/services/browser/visits.ts';
 import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
@@ -15,6 +15,8 @@ import { generateCardIds, withManyCards } from '#tests/support/many-cards.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { importCards, numberedCards } from '#tests/support/own-cards.ts';
 import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
+import { listOwnCardIds } from '#study/planner/collection.ts';
+import { press } from '#tests/support/press.ts';
 
 let services: FakeServices;
 
@@ -577,6 +579,27 @@ test('the notice on a course card that keeps being missed offers its lesson', as
   await findCard();
   clickButton('Show answer');
   expect((await screen.findByRole('link', { name: /its lesson/ })).getAttribute('href')).toMatch(/two-harbours\/#./);
+});
+
+test('an own card can be edited in the review once it’s been missed on five days', async () => {
+  services = fakeServices();
+  await importCards(services, numberedCards(1));
+  const [card] = listOwnCardIds(await unwrapValue(services.progress.row('ownDeck', 'all')));
+  for (let day = 1; day <= 5; day++) {
+    await appendGrade(services, card!, 'again');
+    services.advanceTime({ days: 1 });
+    cleanup();
+    await renderReview();
+    await press('Show answer');
+    await waitUntilGradable();
+    await vi.dynamicImportSettled();
+    if (day < 5) expect(screen.queryByRole('button', { name: 'Edit' })).toBeNull();
+  }
+  await screen.findByText(/missed this card on 5 days/);
+  await press('Edit');
+  fireEvent.input(await screen.findByLabelText('Answer'), { target: { value: 'Shorter.' } });
+  await press('Save');
+  await within(await findCard()).findByText('Shorter.');
 });
 
 test('a slow review stops when its time is up, and says how many cards are still due', async () => {

@@ -109,6 +109,7 @@ test.each([
 
 test.each([
   ['Twilio', '/outages/', 'outage'],
+  ['undeleting files', '/outages/matrix-2025/', 'outage'],
   ['check 5.1', '/check/', 'check'],
   ['revision sheet', '/revise/', 'sheet'],
 ])('“%s” finds a result under %s whose kind is %s', (query, pathPrefix, kind) =>

@@ -74,8 +74,8 @@ test('a date in the past is rejected with an explanation', async () => {
   expect((await readSettings(progress)).readyBy).toBe(0);
 });
 
-test('a weekly review is only offered after the course', async () => {
-  const { progress, clock } = await renderSettings();
+test('a weekly review is only offered after the course, says what it costs, and moves the reminder to its day', async () => {
+  const { progress, clock, savedFiles } = await renderSettings();
   expect(screen.queryByLabelText('When to review')).toBeNull();
   const attempt = { attempt: 'one', module: '9.1' };
   await progress.append(
@@ -88,6 +88,10 @@ test('a weekly review is only offered after the course', async () => {
   fireEvent.change(await screen.findByLabelText('When to review'), { target: { value: 'friday' } });
   await waitFor(async () => expect((await readSettings(progress)).reviewOn).toBe('friday'));
   screen.getByText('Weekly review: On Fridays');
+  screen.getByText(/forget more than with daily reviews/);
+  await screen.findByLabelText('On Fridays at');
+  fireEvent.click(screen.getByRole('button', { name: 'Create calendar file' }));
+  await expect.poll(() => savedFiles[0]?.text).toMatch(/DTSTART:20261127T190000\r\n.*\r\nRRULE:FREQ=WEEKLY/);
 });
 
 test.each([

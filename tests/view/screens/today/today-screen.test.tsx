@@ -167,6 +167,14 @@ test('a learner who has kept a concept no longer counts as new, and can review i
   expect(await screen.findByRole('link', { name: 'Review 3 cards' })).toBeTruthy();
 });
 
+test('a learner who has only written a card gets its review instead of the first question', async () => {
+  const edits = [{ key: 'lease', texts: { prompt: 'Lease?', answer: 'A lock' } }];
+  await appendEvents({ kind: 'textsWritten', of: 'ownCard', version: 'one', edits });
+  await renderToday();
+  await screen.findByRole('link', { name: 'Review 1 card' });
+  expect(queryFirstQuestion()).toBeNull();
+});
+
 test('the row of days since the first one shows when the learner studied, and which day is today', async () => {
   await appendEvents(sectionReadEvent);
   services.advanceTime({ days: 2 });
@@ -382,6 +390,20 @@ test('after the course, a day without cards asks for nothing, and only offers th
   ).toMatch(/^\/outages\//);
   await appendEvents(...buildOutageFinishEvents('fog', toStudyDay(services.clock.now())));
   await waitFor(() => expect(screen.queryByText('If you have time')).toBeNull());
+});
+
+test('with a weekly review, Today names its day and only offers the cards until then', async () => {
+  await appendEvents(sectionReadEvent, ...buildCheckEvents(true), ...buildFinishedQuiz('quiz-crossing', 5));
+  for (const { id } of (await services.content.deck()).cards) await appendGrade(services, id);
+  await appendEvents({ kind: 'settingChanged', name: 'reviewOn', value: 'friday' });
+  services.advanceTime({ days: 3 });
+  await renderToday();
+  await screen.findByText(/^Your next review is on Friday 27 November/);
+  expect(screen.getByRole('link', { name: 'Review 3 cards now' }).getAttribute('href')).toBe('/review/#more');
+  services.advanceTime({ days: 2 });
+  cleanup();
+  await renderToday();
+  await screen.findByRole('link', { name: 'Review 3 cards' });
 });
 
 test('Today says so once the last key concept is mastered', async () => {

@@ -460,6 +460,26 @@ test('missed questions can be retried until they’re answered correctly, and th
   expect(screen.getByRole('heading', { name: 'Passed: 8 of 10' })).toBeTruthy();
 });
 
+test('retrying a missed question keeps its answer across reloads', async () => {
+  const reload = () => {
+    // Unmounting resets a finished round, and a real reload doesn't unmount anything.
+    const key = 'quorum.visit.retry 9.1';
+    const visit = localStorage.getItem(key)!;
+    cleanup();
+    localStorage.setItem(key, visit);
+    return renderCheck();
+  };
+  await openCheck();
+  await completeCheck(1);
+  await screen.findByRole('link', { name: /^Retry/ });
+  followHashLink(/^Retry/);
+  chooseOption(CORRECT_OPTION);
+  await reload();
+  await press('Submit', 'Next');
+  await reload();
+  await screen.findByRole('heading', { name: '1 of 1 right this time' });
+});
+
 test.each(['start', 'result'])(
   'New attempt on the %s page asks before it abandons an attempt that can still pass',
   async (page) => {
