@@ -40,6 +40,7 @@ test('two tabs count as one device, and never use the same seq or the same tick 
   expect(new Set(events.map(({ device }) => device)).size).toBe(1);
   expect(new Set(events.map(({ seq }) => seq)).size).toBe(20);
   expect(new Set(events.map(({ tick }) => tick)).size).toBe(20);
+  expect(await unwrapValue(tabs[0].summary())).toMatchObject({ events: 20 });
 });
 
 test('if two tabs grade a card at once, both grades count, and the second due day builds on the first grade', async () => {

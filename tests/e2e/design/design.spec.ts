@@ -98,6 +98,22 @@ test('changing the configuration cancels the old search, and shows no answer unt
   await expect(doneTwiceRisk(page)).toContainText('Not found');
 });
 
+test('a run links to the runs with other faults, which start from their first step', async ({ page }) => {
+  await open(page, 'design/redis/run/?question=lostWrite');
+  await stepThroughFinding(page);
+  await clickButton(page, 'Other faults');
+  await expect(page.getByRole('link', { name: 'With a lost disk' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'With a crash' })).toHaveCount(0);
+  await page.getByRole('link', { name: 'With a lost zone' }).click();
+  await expectAnnounced(page, /lost zone.*The shortest run has/);
+  await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
+  await stepThroughFinding(page);
+  await expectAnnounced(page, /Zone 1 is lost/);
+  await page.goBack();
+  await clickButton(page, 'Other faults');
+  await expect(page.getByRole('link', { name: 'With a lost zone' })).toBeVisible();
+});
+
 test('going back restores the step of the run and the scroll position in the answers', async ({ page }) => {
   await open(page, 'design/lock/');
   await clickButton(page, 'Show the answers');

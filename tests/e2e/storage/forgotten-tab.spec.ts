@@ -3,15 +3,28 @@ import { openPuzzle } from '../support/puzzle-player.ts';
 import type { Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { boardAction, tapMessage } from '../support/board.ts';
-import { currentReviewCard, showAnswer } from '../support/learner.ts';
+import { reviewCounter, gradeCard, currentReviewCard, openReview, showAnswer } from '../support/learner.ts';
 import { buttonNamed } from '../support/own-cards.ts';
 import { readStoredRows } from '#tests/e2e/support/database.ts';
+import { seedStudiedWeeks } from '../support/studied-weeks.ts';
 
 test.use({ serviceWorkers: 'block' });
 
 /** Imitates returning to a tab. Headless tabs are never hidden, so they don't get `visibilitychange` by themselves. */
 const returnToTab = (page: Page) => page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
 const cardQuestion = (page: Page) => currentReviewCard(page).locator('p:not(.kicker)').first();
+
+test('a review skips the cards that were graded in another tab', async ({ page, context, site }) => {
+  await seedStudiedWeeks(page, site.url);
+  await openReview(page);
+  const total = Number(/of (\d+)/.exec(await reviewCounter(page).innerText())?.[1]);
+  const otherTab = await context.newPage();
+  await openReview(otherTab);
+  await gradeCard(otherTab, 'Good');
+  await gradeCard(otherTab, 'Good');
+  await returnToTab(page);
+  await expect(reviewCounter(page)).toHaveText(`1 of ${total - 2}`);
+});
 
 test('a cram session continues from the card that the other tab has reached', async ({ page, context }) => {
   const answerCard = async (tab: Page) => {

@@ -53,6 +53,14 @@ test('the first paint of the next visit looks like the page that the learner lef
   });
 });
 
+test('a page applies a setting that another tab has already saved', () => {
+  createBrowserDevice().saveFirstPaint({ theme: 'dark' });
+  // This tab's page was painted before the other tab's change.
+  root.dataset['theme'] = 'light';
+  createBrowserDevice().saveFirstPaint({ theme: 'dark' });
+  expect(readAppearance().theme).toBe('dark');
+});
+
 test('a later call of saveFirstPaint keeps the values of earlier calls', () => {
   const device = createBrowserDevice();
   device.saveFirstPaint({ isReturning: true });

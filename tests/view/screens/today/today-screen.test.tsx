@@ -72,6 +72,12 @@ test('a new learner misses the first question, tries again, sees what happened, 
   expect(queryFirstQuestion()).toBeTruthy();
 });
 
+test('a correct first try is logged as correct', async () => {
+  await renderToday();
+  clickButton('Nobody knows');
+  await expect.poll(() => unwrapValue(services.progress.row('prompt', 'hook'))).toMatchObject({ isRight: true });
+});
+
 test('the first question’s tries survive a reload, until it’s closed', async () => {
   const reload = async (): Promise<void> => {
     await waitFor(async () => expect(await unwrapValue(services.progress.row('prompt', 'hook'))).toBeTruthy());

@@ -307,19 +307,6 @@ test('changes that only help together are listed for a run and in the export, an
   await waitFor(() => expect(getText('#risk-writesStop')).toContain('takes two faults'), { timeout: 60_000 });
 });
 
-test('a run links to the runs with other faults, which start from their first step', async () => {
-  await renderRun('redis', 'question=lostWrite');
-  await stepThroughRun();
-  await press('Other faults');
-  screen.getByRole('link', { name: 'With a lost disk' });
-  expect(screen.queryByRole('link', { name: 'With a crash' })).toBeNull();
-  history.pushState(null, '', screen.getByRole<HTMLAnchorElement>('link', { name: 'With a lost zone' }).href);
-  fireEvent(window, new Event('hashchange'));
-  await expect.poll(getAnnouncement).toMatch(/lost zone.*The shortest run has/);
-  await stepThroughRun();
-  expect(getAnnouncement()).toContain('Zone 1 is lost');
-});
-
 test('picking a run’s last step closes the list, and announces the outcome', async () => {
   await renderRun('retry', 'question=doneTwice');
   await press('All steps');
