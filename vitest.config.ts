@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { normalizePath } from 'vite';
 import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { vitestFailureReporter } from './tests/support/failure-reporter.ts';
+import { pureLayers } from './tools/import-rules/import-rules.ts';
 
 type TestOptions = NonNullable<TestProjectInlineConfiguration['test']>;
 
@@ -18,6 +19,18 @@ const suffixedFiles = '**/*.{isolated,slow,proof,release}.test.*';
 
 const HALF_AN_HOUR_MS = 1_800_000;
 const fromRoot = (path: string): string => normalizePath(join(import.meta.dirname, path));
+
+/**
+ * Node loads these itself, so they stay loaded when Vitest resets its modules between files. Reloading them takes longer
+ * than many tests do, and they only cache the results of pure functions, which can't affect a test.
+ */
+const statelessModules = [
+  ...pureLayers.map((layer) => `src/${layer}/`),
+  ...['card-files', 'lab'].map((feature) => `src/optional/${feature}/rules/`),
+  'authoring/',
+  'build/bundle/import-graph.ts',
+  'tests/support/pinned-course.ts',
+].map((path) => new RegExp(`^${fromRoot(path).replaceAll(/\W/g, '\\$&')}`));
 
 const ownProcess: TestOptions = { setupFiles: 'tests/support/every-test.ts' };
 const releaseOptions: TestOptions = { ...ownProcess, testTimeout: HALF_AN_HOUR_MS };
@@ -61,7 +74,7 @@ export default defineConfig(({ mode }) => ({
     ),
     // In a shared process, only inlined packages are reloaded for each file. `fake-indexeddb` holds the databases, and
     // `idb` caches their classes. This can't be set per project, because all projects share one Vite server.
-    server: { deps: { inline: ['fake-indexeddb', 'idb'] } },
+    server: { deps: { inline: ['fake-indexeddb', 'idb'], external: statelessModules } },
     projects: [
       ...defineProjects(
         'core',
