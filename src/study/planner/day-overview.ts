@@ -10,7 +10,7 @@ import { type Collection, type StudyRows, buildCollection } from './collection.t
 import { listCardsToRetry, countDueCards, sumDueCards } from './due-cards.ts';
 import { type DayOffer, chooseDayOffers } from './offers.ts';
 import { type DayPlan, getDayPlan } from './day-plan.ts';
-import { type Practice, listPractice } from './practice-queue.ts';
+import { type Practice, listPractice, practiceRules } from './practice-queue.ts';
 import { hasStudyActivity } from './recent-days.ts';
 import { findRedo } from './redo.ts';
 import { getReviewQueue } from './review.ts';
@@ -119,15 +119,15 @@ const listDayPractice = ({ tasks }: DayPlan): readonly Practice[] =>
     return task.kind === 'practiceDone' ? task.handled : [];
   });
 
-/** Finds an attempt that's half done or, once no practice is planned, the next quiz, case or exam that's due. */
+/** Finds an attempt that's half done or, once no practice is planned, the next entry that's due. */
 function findPracticeOffer(collection: Collection, plan: DayPlan): Practice | undefined {
   const topics = listDayPractice(plan).map(({ topic }) => topic);
   const entries = listPractice(collection)
-    .filter((entry) => entry.kind !== 'puzzle')
+    .filter(({ kind }) => practiceRules[kind].isOffered)
     .filter(({ topic, isFinishedToday }) => !isFinishedToday && !topics.includes(topic));
   const hasPlannedPractice = plan.open.some(({ kind }) => kind === 'practice');
   return (
-    entries.find((entry) => 'answered' in entry && entry.answered > 0) ??
+    entries.find(({ answered }) => answered > 0) ??
     entries.find(({ dueDay }) => dueDay <= collection.today && !hasPlannedPractice)
   );
 }

@@ -16,7 +16,7 @@ import { gatherDueCards } from './due-cards.ts';
 import { PROMPT_MINUTES, getPromptRate } from './explain-prompts.ts';
 import { WORK_SHARE, fitWork, sumMinutes, takeTurns } from './fit-work.ts';
 import { listUnstartedOwnCards } from './new-cards.ts';
-import { listPractice, type Practice } from './practice-queue.ts';
+import { listPractice, type Practice, practiceRules } from './practice-queue.ts';
 import { type Lesson, type Work, getDayWork, selectDuePractice, toLesson, yieldToLessons } from './work.ts';
 
 /** What's left to do at the end of a day. */
@@ -35,7 +35,7 @@ export function* forecastDays(collection: Collection, minutes: number, days: rea
   const { studyRows, settings, today } = collection;
   const { newCardsPerDay } = minutes === settings.minutesPerDay ? settings : withChosenMinutes(settings, minutes);
   const { steps, deadline, ...start } = getDayWork(collection);
-  let { isPracticeNext, isWorkOverdue, caseDay } = start;
+  let { isPracticeNext, isWorkOverdue, rationedDay } = start;
   let lessons: readonly Lesson[] = steps.map(toLesson);
   // Tomorrow's list includes today's results.
   let practice = listPractice({ ...collection, today: today + 1 });
@@ -53,7 +53,7 @@ export function* forecastDays(collection: Collection, minutes: number, days: rea
   yield getWorkLeft(today);
   for (const day of days) {
     const dayMinutes = day === today ? minutes - countMinutesSpent(collection) : minutes;
-    const due = yieldToLessons(selectDuePractice(practice, day, deadline), lessons, day - caseDay);
+    const due = yieldToLessons(selectDuePractice(practice, day, deadline), lessons, day - rationedDay);
     const queue = isPracticeNext ? takeTurns<Work>(due, lessons) : takeTurns<Work>(lessons, due);
     const sureWork = fitWork(queue, WORK_SHARE * dayMinutes, isWorkOverdue);
     const freeMinutes = dayMinutes - sumMinutes(sureWork) - promptMinutes;
@@ -70,7 +70,7 @@ export function* forecastDays(collection: Collection, minutes: number, days: rea
     practice = listPracticeAfter(done, practice, known, day);
     const doneLessonCount = done.filter(({ kind }) => kind === 'lesson').length;
     if (done.length > 0) isPracticeNext = doneLessonCount === done.length;
-    if (done.some(({ kind }) => kind === 'case')) caseDay = day;
+    if (done.some(({ kind }) => kind !== 'lesson' && practiceRules[kind].isRationed)) rationedDay = day;
     isWorkOverdue = done.length === 0;
     yield getWorkLeft(day);
   }

@@ -7,7 +7,7 @@ import { type Collection, memoisePerCollection } from './collection.ts';
 import { listStudyDays } from './days-off.ts';
 import type { Deadline } from './deadline.ts';
 import { forecastDays } from './forecast.ts';
-import { getDayWork } from './work.ts';
+import { getDayWork, isNeededFor } from './work.ts';
 
 export type DeadlinePace =
   | { readonly kind: 'noDeadline' | 'onTrack' }
@@ -73,11 +73,11 @@ export const getDeadlinePace = memoisePerCollection((collection): DeadlinePace =
 
 export const isBehind = (collection: Collection): boolean => 'minutes' in getDeadlinePace(collection);
 
-/** What a deadline would still need: the numbers of steps and of concepts, and the exam. */
+/** What a deadline would still need: the numbers of steps and of concepts, and other practice such as the exam. */
 interface Shortfall {
   readonly steps: number;
   readonly concepts: number;
-  readonly hasExam: boolean;
+  readonly hasOtherPractice: boolean;
 }
 
 function forecastShortfall(
@@ -88,14 +88,15 @@ function forecastShortfall(
 ): Shortfall {
   const paths = new Set(deadline.steps.map(getCourseStepPath));
   const concepts = listConcepts(collection, deadline);
-  let shortfall: Shortfall = { steps: 0, concepts: 0, hasExam: false };
+  let shortfall: Shortfall = { steps: 0, concepts: 0, hasOtherPractice: false };
   for (const { steps, practice, unlearnedConcepts } of forecastDays(collection, minutes, days)) {
+    const needed = practice.filter((entry) => isNeededFor(deadline, entry));
     const isUnmastered = ({ id }: MasteryGoal): boolean =>
-      unlearnedConcepts.includes(id) || practice.some((entry) => 'concept' in entry && entry.concept.id === id);
+      unlearnedConcepts.includes(id) || needed.some(({ concept }) => concept?.id === id);
     shortfall = {
       steps: steps.filter((step) => paths.has(getCourseStepPath(step))).length,
       concepts: concepts.filter(isUnmastered).length,
-      hasExam: !deadline.module && practice.some(({ kind }) => kind === 'exam'),
+      hasOtherPractice: needed.some(({ concept }) => !concept),
     };
     if (countMissing(shortfall) === 0) break;
   }
@@ -106,4 +107,4 @@ function forecastShortfall(
 const listConcepts = ({ deck }: Collection, { module }: Deadline): readonly MasteryGoal[] =>
   deck.masteryGoals.filter((concept) => concept.lesson.length > 0 && (!module || module.id === concept.module));
 
-const countMissing = ({ steps, concepts, hasExam }: Shortfall): number => steps + concepts + Number(hasExam);
+const countMissing = (left: Shortfall): number => left.steps + left.concepts + Number(left.hasOtherPractice);

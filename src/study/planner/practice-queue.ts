@@ -15,23 +15,80 @@ import { isImpossibleDay } from '#study/scheduling/next-day.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { Collection } from './collection.ts';
 
+/** A quiz's `part` is the quiz as it stood this morning. */
 export type Practice = {
   /** Identifies the entry in the log when it's put off. */
   readonly topic: string;
   readonly minutes: number;
+  readonly concept: MasteryGoal | null;
   /** The IDs of the sections that have to be done first. */
   readonly lesson: readonly string[];
   /** It's `Infinity` until the lesson is done. */
   readonly dueDay: StudyDay;
   readonly isFinishedToday: boolean;
-} &
-  /** `part` is the quiz as it stood this morning, and `answered` counts the answers in an unfinished attempt. */
-  (
-    | { readonly kind: 'quiz'; readonly concept: MasteryGoal; readonly part: QuizPart; readonly answered: number }
-    | { readonly kind: 'puzzle'; readonly concept: MasteryGoal; readonly puzzle: MasteryPuzzle }
-    | { readonly kind: 'case'; readonly isReturn: boolean }
-    | { readonly kind: 'exam'; readonly itemCount: number; readonly caseCount: number; readonly answered: number }
-  );
+  /** The number of answers in an unfinished attempt. */
+  readonly answered: number;
+} & (
+  | { readonly kind: 'quiz'; readonly concept: MasteryGoal; readonly part: QuizPart }
+  | { readonly kind: 'puzzle'; readonly concept: MasteryGoal; readonly puzzle: MasteryPuzzle }
+  | { readonly kind: 'case'; readonly isReturn: boolean }
+  | { readonly kind: 'exam'; readonly itemCount: number; readonly caseCount: number }
+);
+
+interface PracticeRules {
+  readonly listEntries: (collection: Collection) => readonly (Practice | undefined)[];
+  /** Lists the days on which the learner did this kind, which decide whether practice or a lesson is next. */
+  readonly listDays: (collection: Collection) => readonly StudyDay[];
+  /** Whether a retake keeps its lesson's place in the queue, so that it doesn't wait behind later concepts' practice. */
+  readonly keepsPlace: boolean;
+  readonly isNeededForDeadline: boolean;
+  /** Whether it gives its turns to the lessons on the day after any rationed practice. */
+  readonly isRationed: boolean;
+  /** Whether Today offers the next entry when it isn't a task. Puzzles have an offer of their own. */
+  readonly isOffered: boolean;
+}
+
+/** To add a kind, see docs/how-to/add-a-kind-of-practice.md. */
+export const practiceRules: Readonly<Record<Practice['kind'], PracticeRules>> = {
+  quiz: {
+    listEntries: (collection) => collection.deck.masteryGoals.map((concept) => findQuiz(concept, collection)),
+    // The mixed quiz is never planned, but it counts as a turn.
+    listDays: ({ studyRows }) =>
+      studyRows.quizHistory.results.flatMap(({ topic, day }) => (topic === EXAM_TOPIC ? [] : day)),
+    keepsPlace: true,
+    isNeededForDeadline: true,
+    isRationed: false,
+    isOffered: true,
+  },
+  puzzle: {
+    listEntries: (collection) => collection.deck.masteryGoals.map((concept) => findPuzzle(concept, collection)),
+    listDays: ({ deck, studyRows }) =>
+      deck.masteryGoals.flatMap(({ puzzles }) =>
+        puzzles.flatMap((item) => findSolvedDay(item, studyRows.puzzles) ?? []),
+      ),
+    keepsPlace: false,
+    isNeededForDeadline: true,
+    isRationed: false,
+    isOffered: false,
+  },
+  case: {
+    listEntries: (collection) => collection.deck.cases.map((item) => findCaseEntry(item, collection)),
+    listDays: ({ studyRows }) =>
+      (studyRows.practice?.cases ?? []).flatMap(({ first, latest }) => [first.day, latest.day]),
+    keepsPlace: false,
+    isNeededForDeadline: false,
+    isRationed: true,
+    isOffered: true,
+  },
+  exam: {
+    listEntries: (collection) => [findExam(collection)],
+    listDays: listExamDays,
+    keepsPlace: false,
+    isNeededForDeadline: true,
+    isRationed: false,
+    isOffered: true,
+  },
+};
 
 /**
  * Returns every entry, due or not, longest wait first. Putting an entry off sends it behind everything that's due the
@@ -44,16 +101,14 @@ export function listPractice(collection: Collection): readonly Practice[] {
     const index = postponed.findIndex((entry) => entry.topic === topic && entry.day >= dueDay);
     const day = postponed[index]?.day;
     if (day !== undefined) return Math.min(day, today) + 1 + (index + 1) / (postponed.length + 1);
-    // A retake keeps its lesson's place, or it could wait for weeks behind later concepts' practice.
-    return kind === 'quiz' ? findDayAfter(lesson, collection) : dueDay;
+    return practiceRules[kind].keepsPlace ? findDayAfter(lesson, collection) : dueDay;
   };
-  return [
-    ...deck.masteryGoals.flatMap((concept) => [findQuiz(concept, collection), findPuzzle(concept, collection)]),
-    ...deck.cases.map((item) => findCaseEntry(item, collection)),
-    findExam(collection),
-  ]
+  const getCoursePosition = ({ concept }: Practice): number =>
+    concept ? deck.masteryGoals.indexOf(concept) : Infinity;
+  return Object.values(practiceRules)
+    .flatMap(({ listEntries }) => listEntries(collection))
     .filter((entry) => entry !== undefined)
-    .sort((a, b) => getQueuePosition(a) - getQueuePosition(b) || 0);
+    .sort((a, b) => getQueuePosition(a) - getQueuePosition(b) || getCoursePosition(a) - getCoursePosition(b) || 0);
 }
 
 /** Returns the day after the last of these sections was done, or `Infinity` if one isn't done or there are none. */
@@ -88,9 +143,8 @@ function findPuzzle(concept: MasteryGoal, collection: Collection): Practice | un
   if (!puzzle || solvedDays.some((day) => day !== undefined && day !== today)) return undefined;
   const { lesson } = concept;
   const dueDay = findDayAfter(lesson, collection);
-  const topic = `puzzle-${concept.id}`;
-  const isFinishedToday = solvedDays.includes(today);
-  return { kind: 'puzzle', concept, puzzle, topic, minutes: PUZZLE_MINUTES, lesson, dueDay, isFinishedToday };
+  const common = { topic: `puzzle-${concept.id}`, minutes: PUZZLE_MINUTES, concept, lesson, dueDay, answered: 0 };
+  return { ...common, kind: 'puzzle', puzzle, isFinishedToday: solvedDays.includes(today) };
 }
 
 /**
@@ -102,7 +156,8 @@ function findCaseEntry(item: CaseMetadata, collection: Collection): Practice | u
   const records = studyRows.practice?.cases ?? [];
   const record = findCaseRecord(records, item.id);
   const { id, lesson, twin } = item;
-  const entry = { kind: 'case', topic: `case-${id}`, minutes: CASE_MINUTES, lesson, isFinishedToday: false } as const;
+  const common = { topic: `case-${id}`, minutes: CASE_MINUTES, concept: null, lesson, answered: 0 };
+  const entry = { ...common, kind: 'case', isFinishedToday: false } as const;
   if (!record) {
     // Comparing the IDs lists each pair only once.
     const isListed = id < twin.id && isPairWaiting(item, records);
@@ -120,14 +175,19 @@ export function findExam(collection: Collection): Practice | undefined {
   const itemCount = countExamItems(deck.masteryGoals);
   const lesson = studyRows.modules.flatMap(({ sections }) => sections.map(({ id }) => id));
   const dueDay = findDayAfter(lesson, collection);
-  const examDays = studyRows.quizHistory.results.filter(({ topic }) => topic === EXAM_TOPIC).map(({ day }) => day);
+  const examDays = listExamDays(collection);
   const isFinishedToday = examDays.includes(today);
   const wasTaken = examDays.some((day) => !isEarlyExam(day, dueDay));
   if (itemCount === 0 || (wasTaken && !isFinishedToday)) return undefined;
   const caseCount = countExamCases(deck.cases.length);
   const minutes = estimateExamMinutes(itemCount, caseCount);
   const answered = countOpenAnswers(studyRows.quizHistory, EXAM_TOPIC, today);
-  return { kind: 'exam', itemCount, caseCount, answered, topic: EXAM_TOPIC, minutes, lesson, dueDay, isFinishedToday };
+  const common = { topic: EXAM_TOPIC, minutes, concept: null, lesson, dueDay, answered };
+  return { ...common, kind: 'exam', itemCount, caseCount, isFinishedToday };
+}
+
+function listExamDays({ studyRows }: Collection): readonly StudyDay[] {
+  return studyRows.quizHistory.results.filter(({ topic }) => topic === EXAM_TOPIC).map(({ day }) => day);
 }
 
 /** An exam on the day of the last section isn't early, because that's when many learners go straight on to it. */

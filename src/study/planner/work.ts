@@ -6,11 +6,10 @@ import type { SectionSummary } from '#content/compiled.ts';
 import { ITEMS_PER_CHECK } from '#study/assessment/check-size.ts';
 import { type FinishedStep, listStepsFinishedOn } from '#study/progress/course/finished-steps.ts';
 import type { CourseStep } from '#study/progress/course/next-step.ts';
-import { findSolvedDay } from '#study/progress/course/puzzle-progress.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { type Collection, memoisePerCollection } from './collection.ts';
 import { computeDeadline, type Deadline, listNextSteps } from './deadline.ts';
-import { listPractice, type Practice } from './practice-queue.ts';
+import { listPractice, type Practice, practiceRules } from './practice-queue.ts';
 import { getLastVisit } from './recent-days.ts';
 import { isFailedToday } from './retake.ts';
 
@@ -29,8 +28,8 @@ export interface DayWork {
   /** What the learner has finished or put off today. */
   readonly handledPractice: readonly Practice[];
   readonly isPracticeNext: boolean;
-  /** The last day before today on which a case was answered, or 0. */
-  readonly caseDay: StudyDay;
+  /** The last day before today that had rationed practice, or 0. */
+  readonly rationedDay: StudyDay;
   /** Whether neither today nor the last visit has had any work. */
   readonly isWorkOverdue: boolean;
 }
@@ -51,7 +50,7 @@ export const getDayWork = memoisePerCollection((collection): DayWork => {
   const allPractice = listPractice(collection);
   const handledPractice = allPractice.filter(isHandled);
 
-  const { lessonDay, practiceDay, caseDay } = findLastWorkDays(collection);
+  const { lessonDay, practiceDay, rationedDay } = findLastWorkDays(collection);
   const waiting = selectDuePractice(allPractice, today, deadline).filter((entry) => !isHandled(entry));
   const lessonLead = finishedLessons.length - handledPractice.length;
   const hasWorkedToday = finishedLessons.length + handledPractice.length > 0;
@@ -60,38 +59,39 @@ export const getDayWork = memoisePerCollection((collection): DayWork => {
     steps,
     lessons,
     finishedLessons,
-    practice: postponed.length > 0 ? [] : yieldToLessons(waiting, lessons, today - caseDay),
+    practice: postponed.length > 0 ? [] : yieldToLessons(waiting, lessons, today - rationedDay),
     handledPractice,
     isPracticeNext: lessonLead === 0 ? practiceDay < lessonDay : lessonLead > 0,
-    caseDay,
+    rationedDay,
     isWorkOverdue: !hasWorkedToday && Math.max(lessonDay, practiceDay) < getLastVisit(studyRows.days, today),
   };
 });
 
-/** Keeps the longest wait first, except that what a deadline needs goes ahead. No deadline needs a case. */
+/** Keeps the longest wait first, except that what a deadline needs goes ahead. */
 export function selectDuePractice(
   practice: readonly Practice[],
   day: StudyDay,
   deadline: Deadline | null,
 ): readonly Practice[] {
-  const isAhead = (entry: Practice): boolean => {
-    if (!deadline || entry.kind === 'case') return false;
-    return !deadline.module || (entry.kind !== 'exam' && entry.concept.module === deadline.module.id);
-  };
+  const isAhead = (entry: Practice): boolean => deadline !== null && isNeededFor(deadline, entry);
   return practice.filter(({ dueDay }) => dueDay <= day).sort((a, b) => Number(isAhead(b)) - Number(isAhead(a)));
 }
 
+/** One module's deadline only needs the practice for that module's concepts. */
+export const isNeededFor = ({ module }: Deadline, { kind, concept }: Practice): boolean =>
+  practiceRules[kind].isNeededForDeadline && (!module || module.id === concept?.module);
+
 /**
- * On the day after a case, the queue stops at the next case, and the lessons get its turns. Otherwise there would be
- * practice for every turn, and the course would take several days longer.
+ * On the day after rationed practice, the queue stops at the next such entry, and the lessons get its turns. Otherwise
+ * there would be practice for every turn, and the course would take several days longer.
  */
 export function yieldToLessons(
   queue: readonly Practice[],
   lessons: readonly Lesson[],
-  daysSinceCase: number,
+  daysSinceRationed: number,
 ): readonly Practice[] {
-  const caseIndex = queue.findIndex(({ kind }) => kind === 'case');
-  return daysSinceCase === 1 && lessons.length > 0 && caseIndex >= 0 ? queue.slice(0, caseIndex) : queue;
+  const index = queue.findIndex(({ kind }) => practiceRules[kind].isRationed);
+  return daysSinceRationed === 1 && lessons.length > 0 && index >= 0 ? queue.slice(0, index) : queue;
 }
 
 type TimedStep = { readonly kind: 'check' } | { readonly kind: 'section'; readonly section: SectionSummary };
@@ -122,21 +122,16 @@ function hasStartedCourse({ studyRows: { days, sections, begun, openAttempts }, 
   ].some((day) => day < today);
 }
 
-type LastWorkDays = Record<'lessonDay' | 'practiceDay' | 'caseDay', StudyDay>;
-
-/** Finds the last days before today that had a lesson, any practice and a case. Each is 0 if there was none. */
-function findLastWorkDays({ deck, studyRows, today }: Collection): LastWorkDays {
-  const { days, quizHistory, practice, puzzles } = studyRows;
-  const findLast = (list: readonly StudyDay[]): StudyDay => Math.max(0, ...list.filter((day) => day < today));
-  const corePuzzles = deck.masteryGoals.flatMap((concept) => concept.puzzles);
-  const caseDay = findLast((practice?.cases ?? []).flatMap(({ first, latest }) => [first.day, latest.day]));
+/** Finds the last days before today that had a lesson, any practice and rationed practice, or 0 if there was none. */
+function findLastWorkDays(collection: Collection): Record<'lessonDay' | 'practiceDay' | 'rationedDay', StudyDay> {
+  const { days, practice } = collection.studyRows;
+  const findLast = (list: readonly StudyDay[]): StudyDay =>
+    Math.max(0, ...list.filter((day) => day < collection.today));
+  const rules = Object.values(practiceRules);
+  const postponedDays = (practice?.postponed ?? []).map(({ day }) => day);
   return {
-    caseDay,
     lessonDay: findLast(days.filter((row) => row.sectionsRead + row.checksFinished > 0).map(({ day }) => day)),
-    practiceDay: findLast([
-      ...[...quizHistory.results, ...(practice?.postponed ?? [])].map(({ day }) => day),
-      caseDay,
-      ...corePuzzles.flatMap((puzzle) => findSolvedDay(puzzle, puzzles) ?? []),
-    ]),
+    practiceDay: findLast([...postponedDays, ...rules.flatMap(({ listDays }) => listDays(collection))]),
+    rationedDay: findLast(rules.flatMap(({ isRationed, listDays }) => (isRationed ? listDays(collection) : []))),
   };
 }

@@ -117,7 +117,7 @@ test.each(['', '5.2'])(
     await changeSetting('readyBy', learner.today() + 7);
     const due = await readDue();
     const isNeeded = (entry: (typeof due)[number]) =>
-      module === '' ? entry.kind !== 'case' : 'concept' in entry && entry.concept.module === module;
+      module === '' ? entry.kind !== 'case' : entry.concept?.module === module;
     expect(due.findLastIndex(isNeeded)).toBe(due.findIndex(({ kind }) => kind === 'case') - 1);
   },
 );

@@ -10,6 +10,7 @@ import { findStepAfterSection, type CourseStep } from '#study/progress/course/ne
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
+import { getPracticeView } from './practice-views.ts';
 import { MINUTES_PATH, describeCourseStep, describeTask, type ActionLink } from './task-labels.ts';
 import styles from './next-action.module.css';
 
@@ -50,8 +51,7 @@ export function getNextCourseAction(day: DayOverview | null): NextAction {
   const [task] = openTasks;
   // A learner who started with a lesson can leave the review for as long as it's a lesson's turn.
   if (!task || openTasks.find(({ kind }) => kind !== 'review')?.kind === 'course') return stepAction;
-  // The two buttons share a row, which has no room for a concept's name.
-  const shortLabel = task.kind === 'practice' && { label: `Today’s ${task.practice.kind}` };
+  const shortLabel = task.kind === 'practice' && { label: getPracticeView(task.practice).shortLabel };
   return { ...createTaskAction(task, day), ...shortLabel, ahead: stepAction };
 }
 

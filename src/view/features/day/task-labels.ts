@@ -6,7 +6,7 @@ import type { OpenTask, ReviewTask } from '#study/planner/tasks.ts';
 import { getCourseStepPath, type CourseStep } from '#study/progress/course/next-step.ts';
 import { type Standing, findLastCheckResult } from '#study/progress/course/standing.ts';
 import { formatOtherWork } from './format-work.ts';
-import { describePractice } from './practice-labels.ts';
+import { getPracticeView } from './practice-views.ts';
 
 export interface ActionLink {
   readonly label: string;
@@ -87,7 +87,10 @@ export function describeTask(task: OpenTask, standing: Standing): StepDescriptio
     return extendNote(describeCourseStep(task.step, standing), formatOtherWork('then', task.moreSteps));
   }
   if (task.kind === 'practice') {
-    return extendNote(describePractice(task.practice), formatOtherWork('then', task.morePractice));
+    return extendNote(
+      getPracticeView(task.practice).describe(task.practice),
+      formatOtherWork('then', task.morePractice),
+    );
   }
   const title = 'Today’s review';
   const explanation = `explain ${formatIdeaCount(task.prompts)}`;

@@ -5,7 +5,7 @@ import { toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Tile } from '#view/ui/drawing/tile.tsx';
-import { formatExamSize } from '#view/features/day/practice-labels.ts';
+import { formatExamSize } from '#view/features/day/practice-views.ts';
 import { formatDate } from '#view/features/formatting/format-date.ts';
 import { EXAM_PATH } from './quiz-paths.ts';
 import { QuizRing, formatUnfinishedStatus } from './quiz-status.tsx';

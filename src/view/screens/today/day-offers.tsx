@@ -11,7 +11,7 @@ import { findOpenGoal } from '#study/progress/course/puzzle-progress.ts';
 import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Tile } from '#view/ui/drawing/tile.tsx';
-import { describePractice } from '#view/features/day/practice-labels.ts';
+import { getPracticeView } from '#view/features/day/practice-views.ts';
 import { hasLostAttempt, describeCourseStep } from '#view/features/day/task-labels.ts';
 import { describeEvidence, getIdeaPath, getIdeasPracticePath } from '#view/features/weak-ideas/weak-idea-text.ts';
 import type { DayProps } from './day-list.tsx';
@@ -19,7 +19,6 @@ import styles from './returning.module.css';
 import {
   buildCardsRing,
   TaskIllustrationView,
-  getPracticeIllustration,
   getStepIllustration,
   type TaskIllustration,
 } from './task-illustration.tsx';
@@ -49,7 +48,7 @@ export function DayOffers({ day, drawings }: DayProps): VNode | null {
 }
 
 interface OfferTile extends Readonly<Record<'kicker' | 'title' | 'path', string>> {
-  readonly module?: string;
+  readonly module?: string | undefined;
   readonly illustration: TaskIllustration;
   readonly note?: string | undefined;
 }
@@ -80,9 +79,9 @@ function buildOfferTile(offer: DayOffer, day: DayOverview): OfferTile {
       };
     case 'practice': {
       const { practice } = offer;
-      const { title, note, path } = describePractice(practice);
-      const tile = { illustration: getPracticeIllustration(practice), kicker: `Practice · ${practice.minutes} min` };
-      return { ...tile, title, note, path, ...('concept' in practice && { module: practice.concept.module }) };
+      const view = getPracticeView(practice);
+      const tile = { illustration: view.illustrate(practice), kicker: `Practice · ${practice.minutes} min` };
+      return { ...tile, ...view.describe(practice), module: practice.concept?.module };
     }
     case 'step': {
       const { step } = offer;
@@ -119,7 +118,7 @@ function buildOfferTile(offer: DayOffer, day: DayOverview): OfferTile {
 }
 
 function buildRevisionTile({ kind, module }: RevisionOffer, day: DayOverview): OfferTile {
-  const tile = { kicker: 'Before your deadline', ...(module && { module: module.id }) };
+  const tile = { kicker: 'Before your deadline', module: module?.id };
   if (kind === 'sheet') {
     const illustration = `section:${module.sections[0]?.id}`;
     return {

@@ -6,12 +6,8 @@ import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
 import { ProgressRing, type ProgressRingProps } from '#view/ui/drawing/progress-ring.tsx';
 import { MAX_NODES_ON_SINGLE_CIRCLE } from '#view/ui/drawing/ring-layout.ts';
 import { ITEMS_PER_CHECK } from '#study/assessment/check-size.ts';
-import { ITEMS_PER_QUIZ } from '#study/assessment/quiz-size.ts';
-import type { Practice } from '#study/planner/practice-queue.ts';
 import type { CourseStep } from '#study/progress/course/next-step.ts';
 import { type Standing, findLastCheckResult } from '#study/progress/course/standing.ts';
-
-const SENTENCES_PER_CASE = 5;
 
 /** A progress ring that's computed from the day, or the name of one of the course's drawings. */
 export type TaskIllustration = ProgressRingProps | string;
@@ -61,22 +57,6 @@ export function buildCardsRing(
   return {
     nodes: [...doneRows.map(({ card }) => buildNode(card, true)), ...waitingIds.map((card) => buildNode(card, false))],
     centre: waitingIds.length > 0 || !isDone ? { count: String(waitingIds.length), unit } : { seal: true },
-  };
-}
-
-/**
- * A puzzle uses its drawing. A quiz or the exam uses a ring with a node for each question, and a case has one
- * for each sentence.
- */
-export function getPracticeIllustration(practice: Practice): TaskIllustration {
-  if (practice.kind === 'puzzle') return `puzzle:${practice.puzzle.id}`;
-  if (practice.kind === 'case') {
-    return { nodes: Array.from({ length: SENTENCES_PER_CASE }, () => ({ isLit: false })), centre: { count: '?' } };
-  }
-  const count = practice.kind === 'exam' ? practice.itemCount : ITEMS_PER_QUIZ;
-  return {
-    nodes: Array.from({ length: count }, () => ({ isLit: false })),
-    centre: { count: '?', unit: `of ${count}` },
   };
 }
 

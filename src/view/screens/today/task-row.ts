@@ -1,12 +1,21 @@
 /** Builds the content of each row in Today's task list. */
 import { formatCount } from '#base/plural.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
+import type { Practice } from '#study/planner/practice-queue.ts';
 import type { Task } from '#study/planner/tasks.ts';
 import { formatOtherWork } from '#view/features/day/format-work.ts';
+import { getPracticeView } from '#view/features/day/practice-views.ts';
 import { describeRetake } from '#view/features/day/retake-notice.ts';
 import { describeTask } from '#view/features/day/task-labels.ts';
-import { buildPracticeDoneRow } from './practice-row.ts';
-import type { TaskRow } from './task-row-content.ts';
+
+interface TaskRow extends Readonly<Record<'title' | 'note', string>> {
+  /** Absent while there's nothing to open. */
+  readonly path?: string;
+  readonly minutes: number;
+  readonly isDone: boolean;
+  /** The number of correct answers, for a check or a quiz that was finished but not passed. */
+  readonly failedScore?: number;
+}
 
 const REVIEW_TITLE = 'Today’s review';
 
@@ -32,6 +41,22 @@ export function buildTaskRow(task: Task, day: DayOverview): TaskRow {
     case 'courseDone':
       return { ...describeFinishedSteps(task, day), minutes: 0, isDone: true };
   }
+}
+
+/** Describes the practice that was finished or put off. The row is named after a failure, so that it isn't hidden. */
+function buildPracticeDoneRow(handled: readonly Practice[], day: DayOverview): TaskRow {
+  const describeDone = (entry: Practice) => getPracticeView(entry).describeDone(entry, day);
+  const finished = handled.filter(({ isFinishedToday }) => isFinishedToday);
+  const practice = finished.find((entry) => describeDone(entry).failedScore !== undefined) ?? finished[0] ?? handled[0];
+  if (!practice) throw new Error('A finished practice task has no entries.');
+  const { title, path } = getPracticeView(practice).describe(practice);
+  // A deadline's last day has no later day to put anything off to.
+  const putOffNote = day.plan.deadline?.nextDay === null ? 'Skipped' : 'Put off for today';
+  // The row still leads to what was put off, so that a mistaken tap costs nothing.
+  if (!practice.isFinishedToday) return { title, note: putOffNote, path, minutes: 0, isDone: false };
+  const done = describeDone(practice);
+  const others = finished.filter((other) => other !== practice);
+  return { ...done, title, note: done.note + formatOtherWork('plus', others), minutes: 0, isDone: true };
 }
 
 /** Describes today's finished steps. The row is named after a failed check, so that it isn't hidden, or else the first. */

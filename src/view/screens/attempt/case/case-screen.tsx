@@ -19,6 +19,7 @@ import {
   getShortActionLabel,
   type NextAction,
 } from '#view/features/day/next-action.tsx';
+import { getPracticeView } from '#view/features/day/practice-views.ts';
 import { useTodayOverview } from '#view/features/day/use-day.ts';
 import { useScreenModel } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
@@ -85,7 +86,7 @@ function CaseEnd({ model }: { readonly model: AttemptModel }): VNode | null {
 
 /** The button shares a row, which has no room for the name of a section or a concept. */
 const describeNextTask = (action: NextAction, task: OpenTask | undefined): string =>
-  task?.kind === 'practice' ? `Today’s ${task.practice.kind}` : getShortActionLabel(action);
+  task?.kind === 'practice' ? getPracticeView(task.practice).shortLabel : getShortActionLabel(action);
 
 /** Explains the rules, and says so if the next case needs a section that the learner hasn't done. */
 function CaseStart({ model, bank, modules }: CaseData & { readonly model: AttemptModel }): VNode {
