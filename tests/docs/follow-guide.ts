@@ -25,7 +25,7 @@ export const guideDocuments = [
   'how-to/add-a-drill',
   'how-to/add-a-kind-of-question',
   'how-to/add-a-step-action',
-  'how-to/add-a-setting',
+  'how-to/add-a-kind-of-practice',
 ].map((name) => `docs/${name}.md`);
 
 const root = resolve(import.meta.dirname, '../..');

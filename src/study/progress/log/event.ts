@@ -1,7 +1,7 @@
 /**
  * The log's event types. Each event is named in the past tense, and records both what happened and its outcome, so that
- * a replay doesn't need the course content or the simulator. To add a kind of event, add a member to `EventBody` and
- * handle it in a reducer.
+ * a replay doesn't need the course content or the simulator. To add a kind of event, see
+ * docs/how-to/add-a-kind-of-practice.md.
  */
 import type { CaseResponse } from '#study/assessment/cases/case-answer.ts';
 import type { ItemResponse } from '#study/assessment/item-kinds.ts';
