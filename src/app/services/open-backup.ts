@@ -1,4 +1,3 @@
-import { ok } from '#base/result.ts';
 import type { BackupService } from '#device/services/backup/backup-service.ts';
 import { moveJournalToLog } from '#device/services/journal/journal-to-log.ts';
 import type { Services } from '#device/services/services.ts';
@@ -52,8 +51,6 @@ async function readLogAndJournal(services: Dependencies): ReturnType<ProgressSto
   const entries = services.journal.entries();
   const log = await services.progress.events();
   if (!log.ok || entries.length === 0) return log;
-  const summary = await services.progress.summary();
-  if (!summary.ok) return summary;
   const { addUnwrittenEvents } = await import('#device/services/backup/unwritten-events.ts');
-  return ok(await addUnwrittenEvents(services, { log: log.value, device: summary.value.device }, entries));
+  return addUnwrittenEvents(services, log.value, entries);
 }

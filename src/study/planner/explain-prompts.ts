@@ -3,12 +3,18 @@
  * it's never one of the due cards, so prompts can't pile up into a backlog.
  */
 import type { ExplainPromptSummary } from '#content/reference/explain-prompt.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
 import { getNextShowDay, isBuried, isImpossibleDay } from '#study/scheduling/next-day.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { Collection } from './collection.ts';
 import { findDayAfter } from './practice-queue.ts';
 import { isReviewDay } from './recent-days.ts';
 import { countDaysPerReview } from './rhythm.ts';
+
+interface PromptHistory {
+  readonly row: CardRow | undefined;
+  readonly today: StudyDay;
+}
 
 /** A prompt counts as this long, however long it really takes. */
 export const PROMPT_MINUTES = 2;
@@ -47,6 +53,10 @@ export function listWaitingPrompts(collection: Collection): readonly ExplainProm
     .map(({ prompt }) => prompt);
 }
 
+/** Outside a review, it doesn't matter what's due, so the prompt that was answered longest ago goes first. */
+export const findStalestPrompt = <Prompt extends PromptHistory>(prompts: readonly Prompt[]): Prompt | undefined =>
+  prompts.toSorted((a, b) => getAnswerDay(a) - getAnswerDay(b))[0];
+
 /** Returns the first day after today on which a daily review could ask a prompt, or `Infinity` if there's none. */
 export function findNextPromptDay(collection: Collection): StudyDay {
   const tomorrow = { ...collection, today: collection.today + 1 };
@@ -72,7 +82,8 @@ function findNextAllowedDay(collection: Collection): StudyDay {
 }
 
 /** Returns the last day on which one of the prompts was answered, or 0. */
-function findLastDay({ rows, today }: Collection, prompts: readonly ExplainPromptSummary[]): StudyDay {
-  const days = prompts.map(({ id }) => rows.get(id)?.lastDay ?? 0);
-  return Math.max(0, ...days.filter((day) => !isImpossibleDay(day, today)));
-}
+const findLastDay = ({ rows, today }: Collection, prompts: readonly ExplainPromptSummary[]): StudyDay =>
+  Math.max(0, ...prompts.map(({ id }) => getAnswerDay({ row: rows.get(id), today })));
+
+const getAnswerDay = ({ row, today }: PromptHistory): StudyDay =>
+  row?.lastDay && !isImpossibleDay(row.lastDay, today) ? row.lastDay : 0;

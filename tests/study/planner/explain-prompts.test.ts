@@ -2,6 +2,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { getDayBudget } from '#study/planner/day-budget.ts';
 import { findOpenReviewTask } from '#study/planner/day-plan.ts';
 import { countDueCards } from '#study/planner/due-cards.ts';
+import { findStalestPrompt } from '#study/planner/explain-prompts.ts';
 import { sumMinutes } from '#study/planner/fit-work.ts';
 import { findNextReview } from '#study/planner/return-days.ts';
 import { computeMastery } from '#study/progress/mastery/mastery.ts';
@@ -60,6 +61,15 @@ test('the points that were covered set the next day, which is also when the next
   const { dueDay, missedPoints } = collection.rows.get(firstPrompt!)!;
   expect(dueDay).toBeGreaterThan(learner.today() + 1);
   expect([findNextReview(collection)?.today, missedPoints]).toEqual([dueDay, []]);
+});
+
+test('outside a review, the prompt that was answered longest ago goes first, unless the clock was wrong', async () => {
+  await finishLatencyLesson();
+  await learner.finishDay();
+  const { rows, today } = await readCollection();
+  const findStalestId = (day: number) =>
+    findStalestPrompt([firstPrompt!, secondPrompt!].map((id) => ({ id, row: rows.get(id), today: day })))?.id;
+  expect([today, today - 365].map(findStalestId)).toEqual([secondPrompt, firstPrompt]);
 });
 
 test('a prompt that’s put off uses up the day’s turn', async () => {

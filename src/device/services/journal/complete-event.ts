@@ -1,6 +1,6 @@
 /**
- * Turns an answer into an event that also grades its card. The due day depends on the card's memory state, so this only
- * happens when the answer is written to the log.
+ * The only code that turns a journal entry into events. An answer's due day depends on its card's memory state, and the
+ * log may refuse a second answer, so this only happens when the entry is written, or its write is simulated.
  */
 import { acceptsAnswerTo } from '#study/assessment/attempt.ts';
 import { findCaseRecord } from '#study/assessment/cases/case-record.ts';
@@ -8,12 +8,12 @@ import { getGradeForCheckAnswer } from '#study/assessment/check-result.ts';
 import type { Confidence } from '#study/assessment/response.ts';
 import { ok, type Result } from '#base/result.ts';
 import { getMajorRevision } from '#content/revision.ts';
+import type { UngradedAnswer } from '#study/progress/course/attempt-steps.ts';
 import type { EventBody, GradeOutcome } from '#study/progress/log/event.ts';
-import { computeMemoryDigest } from '#study/scheduling/card-schedule.ts';
-import type { Grade } from '#study/scheduling/memory.ts';
 import { getEffectiveDueDay } from '#study/scheduling/next-day.ts';
-import { type Instant, toStudyDay } from '#study/scheduling/study-day.ts';
+import { toStudyDay } from '#study/scheduling/study-day.ts';
 import {
+  buildGradeOutcome,
   createCardGradedEvent,
   getMemoryBeforeGrade,
   previewGrades,
@@ -23,9 +23,10 @@ import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '../services.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import type { JournalEntry } from './journal.ts';
-import { isUnscheduled, type UnscheduledAnswer } from './pending-event.ts';
+import { isDependent, type DependentAnswer } from './pending-event.ts';
 
-type Dependencies = Pick<Services, 'progress' | 'content'>;
+type Dependencies = Pick<Services, 'progress' | 'content' | 'clock'>;
+type Completion = Promise<Result<EventBody | null, StorageError>>;
 
 /**
  * Returns the events to write for a journal entry. Returns none if the entry answers an item in an attempt, and another
@@ -34,69 +35,42 @@ type Dependencies = Pick<Services, 'progress' | 'content'>;
  */
 export async function completePendingEvents(
   entry: JournalEntry,
-  services: Dependencies,
+  { progress, content }: Omit<Dependencies, 'clock'>,
 ): Promise<Result<readonly EventBody[], StorageError>> {
+  // Cards are scheduled from when the learner answered, which may be days before the answer is written.
+  const services = { progress, content, clock: { now: () => entry } };
   const bodies: EventBody[] = [];
   for (const event of entry.events) {
-    if (event.kind === 'itemAnswered' || event.kind === 'quizItemAnswered') {
-      const attempt = await services.progress.row(event.kind === 'itemAnswered' ? 'check' : 'quiz', event.attempt);
-      if (!attempt.ok) return attempt;
-      if (attempt.value && !acceptsAnswerTo(attempt.value, event.item)) return ok([]);
-    }
-    if (event.kind === 'caseAnswered') {
-      const isRefused = await isCaseAnswered(event, services);
-      if (!isRefused.ok) return isRefused;
-      if (isRefused.value) return ok([]);
-    }
-    if (event.kind === 'explanationGraded') {
-      const prompt = await services.progress.row('card', event.card);
-      if (!prompt.ok) return prompt;
-      if (prompt.value?.lastDay === toStudyDay(entry)) return ok([]);
-    }
-    const body = isUnscheduled(event) ? await completeEvent(event, entry, services) : ok(event);
+    const body = isDependent(event) ? await completeAnswer(event, services) : ok(event);
     if (!body.ok) return body;
+    if (body.value === null) return ok([]);
     bodies.push(body.value);
   }
   return ok(bodies);
 }
 
-async function isCaseAnswered(
-  answer: Extract<EventBody, { readonly kind: 'caseAnswered' }>,
-  { progress }: Dependencies,
-): Promise<Result<boolean, StorageError>> {
-  const [exam, practice] = await Promise.all([progress.row('quiz', answer.attempt), progress.row('practice', 'all')]);
-  if (!exam.ok) return exam;
-  if (!practice.ok) return practice;
-  if (exam.value) return ok(!acceptsAnswerTo(exam.value, answer.case));
-  return ok(findCaseRecord(practice.value?.cases ?? [], answer.case)?.latest.attempt === answer.attempt);
-}
-
-/** `time` is when the learner answered, which may be days before the answer is written. */
-async function completeEvent(
-  answer: UnscheduledAnswer,
-  time: Instant,
-  { progress, content }: Dependencies,
-): Promise<Result<EventBody, StorageError>> {
-  const previewAtAnswerTime = (card: string, major: number) =>
-    previewGrades({ progress, clock: { now: () => time } }, card, major);
+/** Returns `null` if the log refuses the answer. */
+async function completeAnswer(answer: DependentAnswer, services: Dependencies): Completion {
+  const { progress, content, clock } = services;
   switch (answer.kind) {
     case 'recallAnswered': {
-      const preview = await previewAtAnswerTime(answer.card, answer.major);
+      const preview = await previewGrades(services, answer.card, answer.major);
       return preview.ok ? ok(createCardGradedEvent(preview.value, answer.grade, 'recall', answer.elapsedMs)) : preview;
     }
-    case 'itemAnswered': {
-      const preview = await previewAtAnswerTime(answer.card, answer.major);
-      return preview.ok
-        ? ok({ ...answer, kind: 'checkAnswered', outcome: computeGradeOutcome(answer, preview.value) })
-        : preview;
+    case 'itemAnswered':
+    case 'quizItemAnswered':
+      return completeItemAnswer(answer, services);
+    case 'caseAnswered': {
+      const [exam, cases] = await Promise.all([progress.row('quiz', answer.attempt), progress.row('practice', 'all')]);
+      if (!exam.ok) return exam;
+      if (!cases.ok) return cases;
+      if (exam.value) return ok(acceptsAnswerTo(exam.value, answer.case) ? answer : null);
+      const record = findCaseRecord(cases.value?.cases ?? [], answer.case);
+      return ok(record?.latest.attempt === answer.attempt ? null : answer);
     }
-    case 'quizItemAnswered': {
-      const { isLapse, ...fields } = answer;
-      if (!isLapse) return ok({ ...fields, kind: 'quizAnswered', outcome: null });
-      const preview = await previewAtAnswerTime(answer.card, answer.major);
-      return preview.ok
-        ? ok({ ...fields, kind: 'quizAnswered', outcome: buildOutcome('again', preview.value) })
-        : preview;
+    case 'explanationGraded': {
+      const prompt = await progress.row('card', answer.card);
+      return prompt.ok ? ok(prompt.value?.lastDay === toStudyDay(clock.now()) ? null : answer) : prompt;
     }
     case 'roundPredicted': {
       const deck = answer.card === '' ? null : await content.deck().catch(nullIfUnavailable);
@@ -104,11 +78,27 @@ async function completeEvent(
       // If the prediction has no card, or the deck isn't on this device, write it without grading a card.
       if (!card) return ok({ ...answer, kind: 'puzzlePredicted', major: 1, outcome: null });
       const major = getMajorRevision(card);
-      const preview = await previewAtAnswerTime(card.id, major);
+      const preview = await previewGrades(services, card.id, major);
       if (!preview.ok) return preview;
       return ok({ ...answer, kind: 'puzzlePredicted', major, outcome: computeGradeOutcome(answer, preview.value) });
     }
   }
+}
+
+async function completeItemAnswer(answer: UngradedAnswer, services: Dependencies): Completion {
+  const attempt = await services.progress.row(answer.kind === 'itemAnswered' ? 'check' : 'quiz', answer.attempt);
+  if (!attempt.ok) return attempt;
+  if (attempt.value && !acceptsAnswerTo(attempt.value, answer.item)) return ok(null);
+  if (answer.kind === 'itemAnswered') {
+    const preview = await previewGrades(services, answer.card, answer.major);
+    if (!preview.ok) return preview;
+    return ok({ ...answer, kind: 'checkAnswered', outcome: computeGradeOutcome(answer, preview.value) });
+  }
+  const { isLapse, ...fields } = answer;
+  const preview = isLapse ? await previewGrades(services, answer.card, answer.major) : ok(null);
+  if (!preview.ok) return preview;
+  const outcome = preview.value && buildGradeOutcome(preview.value, 'again');
+  return ok({ ...fields, kind: 'quizAnswered', outcome });
 }
 
 /**
@@ -124,10 +114,5 @@ function computeGradeOutcome(
   const dueDay = row === undefined || row.isSuspended ? null : getEffectiveDueDay(row, today);
   const isDue = isIntroduced && dueDay !== null && dueDay <= today;
   const grade = getGradeForCheckAnswer({ isRight, confidence, isIntroduced, isDue });
-  return grade && buildOutcome(grade, preview);
-}
-
-function buildOutcome(grade: Grade, { card, major, row, retention, dueDays }: GradePreview): GradeOutcome {
-  const memoryBefore = computeMemoryDigest(getMemoryBeforeGrade(card, major, row));
-  return { grade, dueDay: dueDays[grade], memoryBefore, retention, isCardOnly: true };
+  return grade && buildGradeOutcome(preview, grade);
 }

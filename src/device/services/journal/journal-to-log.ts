@@ -3,13 +3,10 @@ import type { EventBody, ProgressEvent } from '#study/progress/log/event.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '../services.ts';
 import type { JournalEntry } from './journal.ts';
-import { isUnscheduled } from './pending-event.ts';
+import { isDependent } from './pending-event.ts';
 import { isOutdatedKeystroke } from './typing-runs.ts';
 
 type Dependencies = Pick<Services, 'journal' | 'progress' | 'content'>;
-
-/** These answers are complete events, but the log refuses them if it already has an answer. */
-const REFUSABLE_KINDS: ReadonlySet<string> = new Set<EventBody['kind']>(['caseAnswered', 'explanationGraded']);
 
 /**
  * Writes one entry to the log, then removes it from the journal. Returns the events that were written. There are none
@@ -19,7 +16,7 @@ export async function moveEntryToLog(
   services: Dependencies,
   entry: JournalEntry,
 ): Promise<Result<readonly ProgressEvent[], StorageError>> {
-  const bodies = entry.events.some((event) => isUnscheduled(event) || REFUSABLE_KINDS.has(event.kind))
+  const bodies = entry.events.some(isDependent)
     ? await (await import('./complete-event.ts')).completePendingEvents(entry, services)
     : ok(entry.events as readonly EventBody[]);
   if (!bodies.ok) return bodies;

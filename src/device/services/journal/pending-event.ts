@@ -8,7 +8,7 @@ type EventBodyOfKind<Kind extends EventBody['kind']> = Extract<EventBody, { read
  * An answer that also grades a card. Its event has to include the card's next due day, which depends on the card's
  * memory state, so that's computed when the answer is written to the log (see `complete-event.ts`).
  */
-export type UnscheduledAnswer =
+type UnscheduledAnswer =
   /** A recall prompt at the end of a section. */
   | {
       readonly kind: 'recallAnswered';
@@ -26,12 +26,16 @@ export type UnscheduledAnswer =
 /** A learner's action that isn't in the log yet. */
 export type PendingEvent = EventBody | UnscheduledAnswer;
 
-const unscheduledKinds: Readonly<Record<UnscheduledAnswer['kind'], true>> = {
+/** An answer that can't be written without reading the log, because it grades a card or the log may refuse it. */
+export type DependentAnswer = UnscheduledAnswer | EventBodyOfKind<'caseAnswered' | 'explanationGraded'>;
+
+const dependentKinds: Readonly<Record<DependentAnswer['kind'], true>> = {
   recallAnswered: true,
   itemAnswered: true,
   quizItemAnswered: true,
   roundPredicted: true,
+  caseAnswered: true,
+  explanationGraded: true,
 };
 
-export const isUnscheduled = (event: PendingEvent): event is UnscheduledAnswer =>
-  Object.hasOwn(unscheduledKinds, event.kind);
+export const isDependent = (event: PendingEvent): event is DependentAnswer => Object.hasOwn(dependentKinds, event.kind);

@@ -1,7 +1,7 @@
 import type { ExplainPrompt } from '#content/reference/explain-prompt.ts';
 import { gradeCoveredPoints } from '#study/assessment/own-words-grade.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
-import { type GradePreview, createCardGradedEvent } from './grading.ts';
+import { buildGradeOutcome, type GradePreview } from './grading.ts';
 
 /** A prompt has no revisions, because it gets a new ID if its answer changes. */
 export const PROMPT_REVISION = 1;
@@ -14,6 +14,6 @@ export function createExplanationEvent(
 ): Extract<EventBody, { kind: 'explanationGraded' }> {
   const missedPoints = points.map(({ id }) => id).filter((id) => !coveredIds.includes(id));
   const grade = gradeCoveredPoints(points.length - missedPoints.length, points.length);
-  const { card, dueDay, memoryBefore, retention } = createCardGradedEvent(preview, grade, 'recall', 0);
-  return { kind: 'explanationGraded', card, grade, dueDay, memoryBefore, retention, missedPoints };
+  const { dueDay, memoryBefore, retention } = buildGradeOutcome(preview, grade);
+  return { kind: 'explanationGraded', card: preview.card, grade, dueDay, memoryBefore, retention, missedPoints };
 }

@@ -1,6 +1,6 @@
 /** Computes the due days that the grade buttons show, and creates the event that records the chosen grade. */
 import type { Result } from '#base/result.ts';
-import type { EventBody } from '#study/progress/log/event.ts';
+import type { EventBody, GradeOutcome } from '#study/progress/log/event.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import { getPlannedReviewDay, type ReviewDaySettings } from '#study/planner/days-off.ts';
 import {
@@ -103,17 +103,11 @@ export function createCardGradedEvent(
   during: 'review' | 'recall',
   elapsedMs: number,
 ): Extract<EventBody, { kind: 'cardGraded' }> {
-  const { card, major, retention } = preview;
-  return {
-    kind: 'cardGraded',
-    card,
-    major,
-    during,
-    elapsedMs,
-    grade,
-    dueDay: preview.dueDays[grade],
-    memoryBefore: computeMemoryDigest(getMemoryBeforeGrade(card, major, preview.row)),
-    retention,
-    isCardOnly: true,
-  };
+  const { card, major } = preview;
+  return { kind: 'cardGraded', card, major, during, elapsedMs, ...buildGradeOutcome(preview, grade) };
+}
+
+export function buildGradeOutcome({ card, major, row, retention, dueDays }: GradePreview, grade: Grade): GradeOutcome {
+  const memoryBefore = computeMemoryDigest(getMemoryBeforeGrade(card, major, row));
+  return { grade, dueDay: dueDays[grade], memoryBefore, retention, isCardOnly: true };
 }

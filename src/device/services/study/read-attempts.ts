@@ -6,14 +6,15 @@ import { markAsSeen } from '#study/assessment/seen-rank.ts';
 import type { QuestionHistory } from '#study/assessment/start-attempt.ts';
 import { listCaseAttempts } from '#study/progress/course/case-attempts.ts';
 import { applyQuizResults, listFinishes, listQuizAttemptIds } from '#study/progress/course/list-attempts.ts';
-import { listResults } from '#study/progress/course/quiz-history.ts';
+import { CASE_TOPIC, listResults } from '#study/progress/course/quiz-history.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
 import type { QuizHistoryRow } from '#study/progress/projections/rows.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
-import type { JournalEntry } from '#device/services/journal/journal.ts';
+import type { PendingEvent } from '#device/services/journal/pending-event.ts';
+import type { SimulatedLog } from '#device/services/journal/simulate-writes.ts';
 import type { Services } from '../services.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
-import { readQuizRows, readQuizzes } from './read-quizzes.ts';
+import { readAttemptRows, readQuizzes } from './read-quizzes.ts';
 import { readStanding } from './read-standing.ts';
 
 export interface StoredAttempts {
@@ -27,20 +28,21 @@ export interface StoredAttempts {
 interface ReadOptions {
   /** A quiz or exam that was left for a new attempt is only listed if it has this ID. */
   readonly includedId?: string | undefined;
-  /** The journal's entries that couldn't be written. They're treated as if they were in the log. */
-  readonly unsavedEntries?: readonly JournalEntry[];
+  /** Pass this if a write has failed. The assessment's entries are then treated as if they were in the log. */
+  readonly journal?: Services['journal'] | undefined;
 }
 
 export async function readAttempts(
   services: Pick<Services, 'progress' | 'content' | 'clock'>,
-  assessment: Pick<Assessment, 'kind' | 'topic'>,
-  { includedId, unsavedEntries = [] }: ReadOptions = {},
+  { kind, topic }: Pick<Assessment, 'kind' | 'topic'>,
+  { includedId, journal }: ReadOptions = {},
 ): Promise<Result<StoredAttempts, StorageError>> {
-  const { progress, clock } = services;
-  const { kind, topic } = assessment;
+  // The journal is read first, because an entry leaves it only after it has reached the log.
+  const unsaved = journal ? await simulateTopic({ ...services, journal }, topic) : null;
+  const progress = unsaved?.progress ?? services.progress;
   const [standing, quizzes, seen, practice] = await Promise.all([
     readStanding(services),
-    readQuizzes(services),
+    readQuizzes({ ...services, progress }),
     progress.row('seenQuestions', 'all'),
     progress.row('practice', 'all'),
   ]);
@@ -48,46 +50,55 @@ export async function readAttempts(
   if (!quizzes.ok) return quizzes;
   if (!seen.ok) return seen;
   if (!practice.ok) return practice;
-  const today = toStudyDay(clock.now());
-  const listQuizIds = (history: QuizHistoryRow): readonly string[] => [
-    ...new Set([...listQuizAttemptIds(history, topic, today), ...(includedId === undefined ? [] : [includedId])]),
-  ];
-  const storedRows =
+  const today = toStudyDay(services.clock.now());
+  const quizHistory = quizzes.value.history;
+  const quizIds = [...listQuizAttemptIds(quizHistory, topic, today), ...(includedId === undefined ? [] : [includedId])];
+  const rows =
     kind === 'check'
-      ? ok(standing.value.checks.filter(({ module }) => module === topic))
-      : await readQuizRows(progress, listQuizIds(quizzes.value.history));
-  if (!storedRows.ok) return storedRows;
-  const stored = {
-    rows: new Map(storedRows.value.map((row) => [row.attempt, row])),
-    quizHistory: quizzes.value.history,
-    practice: practice.value,
-  };
-  // If this code can't be downloaded, the screen still says that some answers aren't saved.
-  const unsaved = unsavedEntries.length > 0 ? await import('./unsaved-attempts.ts').catch(() => null) : null;
-  const {
-    rows,
-    quizHistory,
-    practice: practiceRow,
-  } = unsaved?.addUnsavedEvents(stored, unsavedEntries, assessment) ?? stored;
+      ? await readAttemptRows(progress, 'check', listCheckIds(standing.value, topic, unsaved))
+      : await readAttemptRows(progress, 'quiz', [...new Set(quizIds)]);
+  if (!rows.ok) return rows;
   const results = listResults(quizHistory, topic, today);
-  const attempts = (kind === 'check' ? [...rows.keys()].reverse() : listQuizIds(quizHistory))
-    .flatMap((id) => rows.get(id) ?? [])
-    .flatMap((row) => listFinishes(applyQuizResults(row, results)));
+  const attempts = rows.value.flatMap((row) => listFinishes(applyQuizResults(row, results)));
   // The questions in an unfinished attempt count as seen, so that another attempt doesn't give their answers away.
   const reservedIds = [...standing.value.openAttempts.values(), ...quizzes.value.openAttempts.values()].flatMap(
     ({ items }) => items,
   );
-  if (practiceRow?.openCase) reservedIds.push(practiceRow.openCase.case);
+  if (practice.value?.openCase) reservedIds.push(practice.value.openCase.case);
   const questionHistory = {
     seenIds: markAsSeen(seen.value?.items ?? [], reservedIds),
-    missedIds: (practiceRow?.missed ?? []).map(({ item }) => item),
-    caseRecords: practiceRow?.cases ?? [],
+    missedIds: (practice.value?.missed ?? []).map(({ item }) => item),
+    caseRecords: practice.value?.cases ?? [],
     knownSections: standing.value.known,
   };
   return ok({
-    attempts: kind === 'case' ? listCaseAttempts(practiceRow) : attempts,
+    attempts: kind === 'case' ? listCaseAttempts(practice.value) : attempts,
     standing: standing.value,
     quizHistory,
     questionHistory,
   });
+}
+
+/** Returns `null` if the code can't be downloaded. The screen still says that some answers aren't saved. */
+async function simulateTopic(
+  services: Pick<Services, 'journal' | 'progress' | 'content'>,
+  topic: string,
+): Promise<SimulatedLog | null> {
+  const simulation = await import('#device/services/journal/simulate-writes.ts').catch(() => null);
+  const entries = services.journal.entries().filter(({ events }) => events.some((event) => findTopic(event) === topic));
+  const simulated = await simulation?.simulateWrites(services, entries);
+  return simulated?.ok ? simulated.value : null;
+}
+
+function findTopic(event: PendingEvent): string | undefined {
+  if (!('attempt' in event)) return undefined;
+  if (event.kind === 'caseStarted') return CASE_TOPIC;
+  return 'topic' in event ? event.topic : event.module;
+}
+
+/** Lists the IDs of a module's attempts, newest first. */
+function listCheckIds({ checks }: Standing, moduleId: string, unsaved: SimulatedLog | null): readonly string[] {
+  const storedIds = checks.filter(({ module }) => module === moduleId).map(({ attempt }) => attempt);
+  const unsavedIds = unsaved?.events.flatMap((event) => ('attempt' in event ? event.attempt : [])) ?? [];
+  return [...new Set([...storedIds, ...unsavedIds])].reverse();
 }

@@ -18,8 +18,9 @@ export async function readQuizzes({
   const unfinished = history.started.filter(({ topic, attempt }) =>
     listResults(history, topic, today).every((result) => result.attempt !== attempt),
   );
-  const rows = await readQuizRows(
+  const rows = await readAttemptRows(
     progress,
+    'quiz',
     unfinished.map(({ attempt }) => attempt),
   );
   if (!rows.ok) return rows;
@@ -29,12 +30,13 @@ export async function readQuizzes({
   return ok({ history, openAttempts: new Map(openEntries) });
 }
 
-export async function readQuizRows(
+export async function readAttemptRows(
   progress: Services['progress'],
+  kind: 'check' | 'quiz',
   attemptIds: readonly string[],
 ): Promise<Result<readonly AttemptRow[], StorageError>> {
   const rows: AttemptRow[] = [];
-  for (const result of await Promise.all(attemptIds.map((id) => progress.row('quiz', id)))) {
+  for (const result of await Promise.all(attemptIds.map((id) => progress.row(kind, id)))) {
     if (!result.ok) return result;
     if (result.value) rows.push(result.value);
   }

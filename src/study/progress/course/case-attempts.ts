@@ -1,4 +1,5 @@
 import { groupBy } from '#base/group-by.ts';
+import type { Assessment } from '#study/assessment/assessment.ts';
 import { computeScore, type AttemptAnswer, type DatedAttempt } from '#study/assessment/attempt.ts';
 import type { CaseAnswer } from '#study/assessment/cases/case-record.ts';
 import type { PracticeRow } from '#study/progress/projections/rows.ts';
@@ -17,6 +18,10 @@ export function listCaseAttempts({ openCase, cases = [] }: Partial<PracticeRow> 
   }));
   return openCase ? [createCaseAttempt(openCase.attempt, [openCase]), ...finished] : finished;
 }
+
+/** Only the newest open case and each case's latest answer are listed, so an attempt from elsewhere can hide another. */
+export const canHideAttempt = (listed: readonly DatedAttempt[], { kind }: Assessment): boolean =>
+  kind === 'case' && listed.length > 0;
 
 export function toCaseAttemptAnswer(answer: Pick<CaseAnswer, 'case' | 'response' | 'isRight'>): AttemptAnswer {
   const { response, isRight } = answer;

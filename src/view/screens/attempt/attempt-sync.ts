@@ -3,6 +3,7 @@ import { assessmentRules } from '#study/assessment/assessment.ts';
 import { findOpenAttempt, type DatedAttempt } from '#study/assessment/attempt.ts';
 import { mergeAttempt } from '#study/assessment/merge-attempt.ts';
 import { replaceRemovedItems } from '#study/assessment/substitutes.ts';
+import { canHideAttempt } from '#study/progress/course/case-attempts.ts';
 import { hasLapsed } from '#study/progress/course/list-attempts.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
 import { toStudyDay, type Instant } from '#study/scheduling/study-day.ts';
@@ -43,9 +44,8 @@ export function createAttemptSync(services: Services, { state, set, apply }: Att
   const read = async () => {
     if (!hasStarted) return null;
     const shownId = state.value.attempt?.attempt;
-    // The journal is read first, because an entry leaves it only after it has reached the log.
-    const unsavedEntries = state.value.error ? services.journal.entries() : [];
-    const stored = await readAttempts(services, state.value.assessment, { includedId: shownId, unsavedEntries });
+    const journal = state.value.error ? services.journal : undefined;
+    const stored = await readAttempts(services, state.value.assessment, { includedId: shownId, journal });
     return { shownId, stored };
   };
   const show = (result: Awaited<ReturnType<typeof read>>): void => {
@@ -102,9 +102,7 @@ function updateShownAttempt(
 ): AttemptTransition | null {
   const attempts = state.attempts ?? [];
   const stored = attempts.find(({ attempt }) => attempt === shown.attempt);
-  // Only the newest open case and each case's latest answer are listed, so a case from elsewhere can hide this one.
-  const isHiddenCase = !stored && state.assessment.kind === 'case' && attempts.length > 0;
-  if (isHiddenCase) return [{ ...state, attempts: [shown, ...attempts] }];
+  if (!stored && canHideAttempt(attempts, state.assessment)) return [{ ...state, attempts: [shown, ...attempts] }];
   // The attempt has been deleted, as by "Delete everything" in another tab.
   if (!stored) return [closeAttempt(state, null)];
   if (!shown.result && hasLapsed(state.quizHistory, shown, toStudyDay(now))) return [closeAttempt(state, 'lapsed')];

@@ -3,11 +3,13 @@ import { useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
 import type { KeyConceptSummary } from '#content/compiled.ts';
 import type { ExplainPrompt } from '#content/reference/explain-prompt.ts';
-import type { EventBody, ProgressEvent } from '#study/progress/log/event.ts';
+import { findStalestPrompt } from '#study/planner/explain-prompts.ts';
+import type { EventBody } from '#study/progress/log/event.ts';
+import type { CardRow } from '#study/progress/projections/rows.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
+import { simulateWrites } from '#device/services/journal/simulate-writes.ts';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
-import { useServices } from '#device/services/services.ts';
-import { findTodaysExplanation } from '#device/services/study/todays-explanation.ts';
+import { useServices, type Services } from '#device/services/services.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
@@ -22,7 +24,7 @@ import { buildGradeUndoEvents } from '#view/features/cards/grade-undo-events.ts'
 import { PointsList } from '#view/features/explain/answer-points.tsx';
 import { EXPLAIN_TITLE, getPromptFragment } from '#view/features/explain/explain-paths.ts';
 import { ExplainQuestion } from '#view/features/explain/explain-question.tsx';
-import { type PromptProgress, readPromptProgress } from '#view/features/explain/read-prompt-progress.ts';
+import { readPromptProgress } from '#view/features/explain/read-prompt-progress.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
 import { useProgress } from '#view/features/page/use-progress.ts';
@@ -53,13 +55,15 @@ function ExplainView({ data: { concept, hue, prompts } }: { readonly data: Expla
   const services = useServices();
   const [chosen, setChosen] = useState<string>();
   const promptIds = prompts.map(({ id }) => id);
-  const { value, error, retry } = useProgress(() => readPromptProgress(services, promptIds), { kinds: ['card'] });
+  const { value, error, retry } = useProgress(() => readWithUnsavedAnswers(services, promptIds), { kinds: ['card'] });
   const [writeError, setWriteError] = useState<StorageError | null>(null);
   const [queue] = useState(() => createWriteQueue(services, setWriteError));
-  const prompt = value && choosePrompt(prompts, value, chosen ?? services.navigation.currentUrl().fragment);
-  const progress = value?.find(({ preview }) => preview.card === prompt?.id);
-  const todaysAnswer =
-    progress && findTodaysExplanation(progress.preview, writeError ? services.journal.entries() : []);
+  const previews = value?.map(({ preview }) => preview) ?? [];
+  const urlFragment = value && (chosen ?? services.navigation.currentUrl().fragment);
+  const shown = previews.find(({ card }) => getPromptFragment(card) === urlFragment) ?? findStalestPrompt(previews);
+  const prompt = prompts.find(({ id }) => id === shown?.card);
+  const progress = value?.find(({ preview }) => preview === shown);
+  const todaysAnswer = shown && shown.row?.lastDay === shown.today ? shown.row : undefined;
   const [undoEvents, setUndoEvents] = useState<readonly EventBody[]>([]);
   useUrlSync({ fragment: prompt && getPromptFragment(prompt.id), onChange: ({ fragment }) => setChosen(fragment) });
   const nextPrompt = prompt && prompts.length > 1 && prompts.at(prompts.indexOf(prompt) + 1 - prompts.length);
@@ -67,10 +71,13 @@ function ExplainView({ data: { concept, hue, prompts } }: { readonly data: Expla
     setUndoEvents([]);
     if (nextPrompt) setChosen(getPromptFragment(nextPrompt.id));
   };
-  const write = (events: readonly EventBody[]): void =>
-    void queue.write(events, (written: readonly ProgressEvent[]) => setUndoEvents(buildGradeUndoEvents(written)));
+  const write = async (events: readonly EventBody[]): Promise<void> => {
+    const isWritten = await queue.write(events, (written) => setUndoEvents(buildGradeUndoEvents(written)));
+    // A failed write changes no row, so nothing else would read the answer back from the journal.
+    if (!isWritten) retry();
+  };
   const toggleSuspension = (card: string, isSuspended: boolean): void => {
-    write([{ kind: isSuspended ? 'cardResumed' : 'cardSuspended', card }]);
+    void write([{ kind: isSuspended ? 'cardResumed' : 'cardSuspended', card }]);
     announce(isSuspended ? 'Unsuspended.' : 'Suspended. Your reviews won’t ask this.');
   };
   const conceptPath = `/concepts/${concept.id}/`;
@@ -83,7 +90,7 @@ function ExplainView({ data: { concept, hue, prompts } }: { readonly data: Expla
         <PageHeader
           title={EXPLAIN_TITLE}
           back={{ path: conceptPath, name: concept.name }}
-          end={undoEvents.length > 0 && <IconButton icon="undo" label="Undo" onClick={() => write(undoEvents)} />}
+          end={undoEvents.length > 0 && <IconButton icon="undo" label="Undo" onClick={() => void write(undoEvents)} />}
         />
       }
     >
@@ -94,7 +101,7 @@ function ExplainView({ data: { concept, hue, prompts } }: { readonly data: Expla
           key={prompt.id}
           {...{ prompt, skip, ...progress }}
           conceptName={concept.name}
-          onGraded={(event) => write([event])}
+          onGraded={(event) => void write([event])}
           aside={
             <Button variant="quiet" onClick={() => toggleSuspension(prompt.id, isSuspended)}>
               {isSuspended ? 'Unsuspend' : 'Suspend'}
@@ -104,7 +111,7 @@ function ExplainView({ data: { concept, hue, prompts } }: { readonly data: Expla
       )}
       {prompt && todaysAnswer && (
         <>
-          <TodaysAnswer key={prompt.id} prompt={prompt} missed={todaysAnswer.missedPoints} />
+          <TodaysAnswer key={prompt.id} prompt={prompt} answer={todaysAnswer} />
           <StudyFooter secondary={skip} isCentred={!skip}>
             <Button variant="go" href={href(conceptPath)} returns>
               Done
@@ -116,14 +123,18 @@ function ExplainView({ data: { concept, hue, prompts } }: { readonly data: Expla
   );
 }
 
+async function readWithUnsavedAnswers(
+  services: Services,
+  ids: readonly string[],
+): ReturnType<typeof readPromptProgress> {
+  const answers = services.journal.entries().filter(({ events }) => events[0]?.kind === 'explanationGraded');
+  const simulated = await simulateWrites(services, answers);
+  return simulated.ok ? readPromptProgress({ ...services, progress: simulated.value.progress }, ids) : simulated;
+}
+
 /** A prompt is asked once a day, because a second answer would only repeat the points. */
-function TodaysAnswer({
-  prompt,
-  missed,
-}: {
-  readonly prompt: ExplainPrompt;
-  readonly missed: readonly string[];
-}): VNode {
+function TodaysAnswer({ prompt, answer }: { readonly prompt: ExplainPrompt; readonly answer: CardRow }): VNode {
+  const missed = answer.missedPoints ?? [];
   const headingRef = useFocus<HTMLHeadingElement>();
   const { points, lessonPath } = prompt;
   const coveredCount = points.filter(({ id }) => !missed.includes(id)).length;
@@ -138,19 +149,5 @@ function TodaysAnswer({
         <a href={href(lessonPath)}>See it in the lesson</a>
       </p>
     </CardSurface>
-  );
-}
-
-/** Unless the fragment names a prompt, the one that was answered longest ago goes first. */
-function choosePrompt(
-  prompts: readonly ExplainPrompt[],
-  progress: readonly PromptProgress[],
-  fragment: string,
-): ExplainPrompt | undefined {
-  const getLastDay = ({ id }: ExplainPrompt): number =>
-    progress.find(({ preview }) => preview.card === id)?.preview.row?.lastDay ?? 0;
-  return (
-    prompts.find(({ id }) => getPromptFragment(id) === fragment) ??
-    prompts.toSorted((a, b) => getLastDay(a) - getLastDay(b))[0]
   );
 }

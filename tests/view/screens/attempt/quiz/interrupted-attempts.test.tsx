@@ -248,6 +248,26 @@ test('on a full disk, a reopened quiz shows its result, an exam continues, and b
   expect(await readQuizPart()).toMatchObject({ isDone: true });
 });
 
+test('on a full disk, a reopened check lists its attempts as it does once they’re saved', async () => {
+  const fullDisk: Services = {
+    ...services,
+    progress: { ...services.progress, append: async () => failed({ kind: 'quota' }) },
+  };
+  await answer(services, check, [true, false]);
+  await answer(fullDisk, check, Array<boolean>(8).fill(true));
+  services.advanceTime({ ms: 60_000 });
+  await answer(fullDisk, check, [false]);
+  const readList = async (device: Services) =>
+    (await answer(device, check, [])).state.value.attempts?.map(({ attempt, answers, result }) => [
+      attempt,
+      answers,
+      result,
+    ]);
+  const unsavedList = await readList(fullDisk);
+  expect(unsavedList).toHaveLength(2);
+  expect(await readList(services)).toEqual(unsavedList);
+});
+
 test('a link to a quiz with unread sections stops at its start page, which names the first', async () => {
   await openPage('quiz', START_FRAGMENT);
   await screen.findByText(/covers 3 sections that you haven’t read/);
