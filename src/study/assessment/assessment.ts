@@ -47,6 +47,8 @@ interface AssessmentRules {
   readonly hasInstantFeedback: boolean;
   /** Whether a miss offers a similar question. A concept's quiz doesn't, because that would use up its few questions. */
   readonly offersFollowUp: boolean;
+  /** Whether the result offers to ask the missed questions again, without a score. */
+  readonly offersRetry: boolean;
   /**
    * Whether the learner can give up an attempt for a new one. Otherwise, a later attempt comes from a device that hadn't
    * synced, and both can be finished.
@@ -54,24 +56,28 @@ interface AssessmentRules {
   readonly canRestart: boolean;
 }
 
+const commonRules: AssessmentRules = {
+  passMark: null,
+  asksConfidence: false,
+  hasInstantFeedback: true,
+  offersFollowUp: false,
+  offersRetry: false,
+  canRestart: false,
+};
+
 export const assessmentRules: Readonly<Record<AssessmentKind, AssessmentRules>> = {
   check: {
     passMark: MIN_CORRECT_TO_PASS,
     asksConfidence: true,
     hasInstantFeedback: true,
     offersFollowUp: true,
+    offersRetry: true,
     canRestart: true,
   },
-  quiz: {
-    passMark: MIN_CORRECT_TO_PASS_QUIZ,
-    asksConfidence: false,
-    hasInstantFeedback: true,
-    offersFollowUp: false,
-    canRestart: false,
-  },
-  exam: { passMark: null, asksConfidence: false, hasInstantFeedback: false, offersFollowUp: false, canRestart: true },
-  mixed: { passMark: null, asksConfidence: false, hasInstantFeedback: true, offersFollowUp: true, canRestart: false },
-  case: { passMark: null, asksConfidence: false, hasInstantFeedback: true, offersFollowUp: false, canRestart: false },
+  quiz: { ...commonRules, passMark: MIN_CORRECT_TO_PASS_QUIZ },
+  exam: { ...commonRules, hasInstantFeedback: false, canRestart: true },
+  mixed: { ...commonRules, offersFollowUp: true },
+  case: commonRules,
 };
 
 export const buildCheck = (bank: CheckBank): Assessment => ({

@@ -5,7 +5,7 @@
 import { groupBy } from '#base/group-by.ts';
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
-import { listMissedCases } from '#study/assessment/cases/case-record.ts';
+import { canRetryMiss, listMissedCases } from '#study/assessment/cases/case-record.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { type Collection, isCardRowCurrent, memoisePerCollection } from './collection.ts';
 import { getOpenMisses } from './missed-questions.ts';
@@ -42,6 +42,12 @@ export const listWeakIdeas = memoisePerCollection((collection): readonly WeakIde
 
 export const listWeakestIdeas = (collection: Collection): readonly WeakIdea[] =>
   listWeakIdeas(collection).slice(0, WEAKEST_IDEA_COUNT);
+
+/** Returns a missed case from these ideas that the learner can try again today. */
+export const findCaseToRetry = (collection: Collection, sectionIds: readonly string[]): OpenMiss | undefined =>
+  listWeakIdeas(collection)
+    .flatMap(({ section, misses }) => (sectionIds.includes(section.id) ? misses : []))
+    .find((miss) => miss.kind === 'case' && canRetryMiss(miss, collection.today));
 
 /** A question or a case counts double, because it's marked, and because it's normal to forget a card now and then. */
 export const sumMisses = (misses: readonly OpenMiss[]): number =>

@@ -9,7 +9,7 @@ import { buildOpeningPicture, listPictureStates } from '#content/lessons/step-pi
 import type { Step, PointTarget } from '#content/lessons/step.ts';
 import { buildClaimBoard } from '#view/figures/game-replay/claim-board.ts';
 import { loadGame } from '#simulation/puzzles/load-game.ts';
-import { listMainRounds, resolveReplacementRound } from '#view/screens/puzzles/round-to-open.ts';
+import { listMainRounds, resolveReplacementRound } from '#study/progress/course/round-to-open.ts';
 import { readDeeperSections, readModuleContent, readModulePuzzles } from '../../e2e/support/course.ts';
 import { type TargetLocation, locateTargets } from './target-locations.ts';
 

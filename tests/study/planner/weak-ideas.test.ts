@@ -2,7 +2,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { selectPairToRetry } from '#study/assessment/cases/case-draw.ts';
 import { emptyQuestionHistory } from '#study/assessment/start-attempt.ts';
 import { buildPickedReview, pickCardsForIdeas } from '#study/planner/picked-review.ts';
-import { listWeakIdeas, listWeakestIdeas } from '#study/planner/weak-ideas.ts';
+import { findCaseToRetry, listWeakIdeas, listWeakestIdeas } from '#study/planner/weak-ideas.ts';
 import { changeSetting, deck, learner, passCourse, readOffers, resetLearner } from '#tests/support/planned-day.ts';
 
 const readCollection = async () => (await learner.day()).collection!;
@@ -47,15 +47,17 @@ test.each([
 
 test('a case that was missed twice can be tried again on a later day, and its twin clears it', async () => {
   const selectCases = async () => {
-    const history = { ...emptyQuestionHistory, caseRecords: (await readCollection()).studyRows.practice!.cases! };
-    return selectPairToRetry(deck.cases, missedCase.id, history, learner.today());
+    const collection = await readCollection();
+    const history = { ...emptyQuestionHistory, caseRecords: collection.studyRows.practice!.cases! };
+    const offeredId = findCaseToRetry(collection, [missedCase.section])?.id;
+    return [offeredId, selectPairToRetry(deck.cases, missedCase.id, history, learner.today()).length];
   };
   await answerCase(missedCase.id, false);
   learner.wait(1);
   await answerCase(missedCase.id, false);
-  expect(await selectCases()).toEqual(deck.cases);
+  expect(await selectCases()).toEqual([undefined, deck.cases.length]);
   learner.wait(1);
-  expect(await selectCases()).toHaveLength(2);
+  expect(await selectCases()).toEqual([missedCase.id, 2]);
   await answerCase(missedCase.twin.id, true);
   expect(await readMisses()).toEqual([]);
 });

@@ -3,7 +3,14 @@ import { createRandom, shuffle } from '#base/random.ts';
 import type { CaseMetadata } from '#content/questions/case.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { SeenIds } from '../seen-rank.ts';
-import { findCaseRecord, isPairWaiting, isWaitingToReturn, listMissedCases, type CaseRecord } from './case-record.ts';
+import {
+  canRetryMiss,
+  findCaseRecord,
+  isPairWaiting,
+  isWaitingToReturn,
+  listMissedCases,
+  type CaseRecord,
+} from './case-record.ts';
 
 export interface CaseHistory {
   readonly caseRecords: readonly CaseRecord[];
@@ -57,8 +64,8 @@ export function selectPairToRetry<Case extends CaseMetadata>(
   { caseRecords }: CaseHistory,
   today: StudyDay,
 ): readonly Case[] {
-  const miss = listMissedCases(cases, caseRecords).find(({ item, day }) => item.id === caseId && day !== today);
-  return miss ? cases.filter((item) => isSamePair(item, miss.item)) : cases;
+  const miss = listMissedCases(cases, caseRecords).find(({ item }) => item.id === caseId);
+  return miss && canRetryMiss(miss, today) ? cases.filter((item) => isSamePair(item, miss.item)) : cases;
 }
 
 /** Returns the next case to practise if the learner hasn't done all of its sections. */

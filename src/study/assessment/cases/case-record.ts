@@ -38,6 +38,15 @@ export const findCaseRecord = (records: readonly CaseRecord[], id: string): Case
 /** A missed case comes back until it has been answered on another day, rightly or not. */
 export const isWaitingToReturn = ({ first, latest }: CaseRecord): boolean => !first.isRight && first.day === latest.day;
 
+/** Whether a miss on `day` brings its case back. The case has no record until a first answer has been saved. */
+export function willMissReturn(records: readonly CaseRecord[], id: string, day: StudyDay): boolean {
+  const record = findCaseRecord(records, id);
+  return !record || (isWaitingToReturn(record) && record.first.day === day);
+}
+
+/** A miss can be tried again from the next day, because only a right answer on a later day clears it. */
+export const canRetryMiss = (miss: { readonly day: StudyDay }, today: StudyDay): boolean => miss.day !== today;
+
 /** Today asks for one design of each pair that isn't extra. */
 export const isPairWaiting = ({ id, twin, isExtra }: CaseMetadata, records: readonly CaseRecord[]): boolean =>
   !isExtra && !findCaseRecord(records, id) && !findCaseRecord(records, twin.id);

@@ -17,6 +17,8 @@ import type { ItemResponse } from '#study/assessment/item-kinds.ts';
 import { getItemSectionId } from '#study/assessment/item-section.ts';
 import { markResponse } from '#study/assessment/mark.ts';
 import type { Confidence } from '#study/assessment/response.ts';
+import { findSectionDoneDay } from './section-done-day.ts';
+import type { Standing } from './standing.ts';
 
 type BodyWithoutOutcome<Kind> = Omit<Extract<EventBody, { readonly kind: Kind }>, 'kind' | 'outcome'>;
 
@@ -79,6 +81,10 @@ export function finishAttempt(context: AttemptContext, attempt: DatedAttempt, no
   ];
   return [finishedAttempt, { kind: 'quizFinished', attempt: attempt.attempt, topic, ...score, missedConcepts }];
 }
+
+/** A miss only comes back once the section in its event is done, and a check's event doesn't name one. */
+export const isMissWaitingForLesson = (item: Item, { kind }: Assessment, standing: Standing): boolean =>
+  kind !== 'check' && findSectionDoneDay(standing, getItemSectionId(item)) === undefined;
 
 function buildCaseEvent({ assessment }: AttemptContext, { attempt }: DatedAttempt, answer: AttemptAnswer): EventBody {
   const { item, response, isRight } = answer;

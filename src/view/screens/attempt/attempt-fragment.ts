@@ -30,8 +30,7 @@ export function openAttemptFragment(state: AttemptState, fragment: string): Atte
       ...state,
       attempt: finishedAttempt,
       previousPage: isSameAttempt ? state.page : 'result',
-      page:
-        pageName === 'retry' && assessment.kind !== 'check' ? 'result' : parseAttemptPage(pageName, finishedAttempt),
+      page: parseAttemptPage(pageName, finishedAttempt, assessmentRules[assessment.kind].offersRetry),
       open: null,
       interruption: isSameAttempt ? state.interruption : null,
     };
@@ -58,9 +57,9 @@ function openAnsweredItem(state: AttemptState, itemId: string): AttemptState | u
  * `name` is the part of the fragment after the attempt's ID and a slash. "answers" opens the first missed question, or
  * question 1 if none was missed. Falls back to the result if the page doesn't exist.
  */
-function parseAttemptPage(name: string | undefined, { answers }: Attempt): AttemptPage {
+function parseAttemptPage(name: string | undefined, { answers }: Attempt, offersRetry: boolean): AttemptPage {
   const firstMissedIndex = answers.findIndex(({ isRight }) => !isRight);
-  if (name === 'retry') return firstMissedIndex < 0 ? 'result' : 'retry';
+  if (name === 'retry') return offersRetry && firstMissedIndex >= 0 ? 'retry' : 'result';
   const questionNumber = name === 'answers' ? Math.max(0, firstMissedIndex) + 1 : Number(name);
   return answers[questionNumber - 1] ? questionNumber : 'result';
 }

@@ -1,17 +1,14 @@
 /** The model that every kind of attempt shares. It runs the transitions in `attempt-state.ts`, and saves them. */
 import { computed, signal } from '@preact/signals';
 import type { Item } from '#content/questions/item.ts';
-import { findCase, type Assessment } from '#study/assessment/assessment.ts';
+import type { Assessment } from '#study/assessment/assessment.ts';
 import { findOpenAttempt, type Attempt, type DatedAttempt } from '#study/assessment/attempt.ts';
-import { findUntaughtCase } from '#study/assessment/cases/case-draw.ts';
-import { canStillPass } from '#study/assessment/check-result.ts';
-import { canStillPassQuiz } from '#study/assessment/quiz-size.ts';
 import type { Confidence } from '#study/assessment/response.ts';
 import { markAsSeen } from '#study/assessment/seen-rank.ts';
 import { startAttempt } from '#study/assessment/start-attempt.ts';
 import { isTakenToday } from '#study/progress/course/quiz-history.ts';
+import { canResumeAttempt, isWorthFinishing, needsStartPage } from '#study/progress/course/start-rules.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
-import { listUnreadSections } from '#study/progress/course/build-quizzes.ts';
 import { loadDrills } from '#device/services/content/load-drills.ts';
 import { openVisitRecord } from '#device/services/browser/visits.ts';
 import type { PendingEvent } from '#device/services/journal/pending-event.ts';
@@ -25,7 +22,6 @@ import {
   answerVariant,
   askNextItem,
   askVariant,
-  canResumeAttempt,
   closeAttempt,
   createInitialAttemptState,
   enterAttempt,
@@ -75,6 +71,8 @@ export function createAttemptModel(
 
   const findUnfinished = (): DatedAttempt | undefined => findOpenAttempt(state.value.attempts ?? []);
   const isLocked = (): boolean => isTakenToday(state.value.quizHistory, topic, toStudyDay(clock.now()));
+  const canResume = (attempt: Attempt): boolean =>
+    canResumeAttempt(attempt, state.value.assessment, state.value.drillFactory !== null);
 
   /** A link can name a missed case, as in `#start/<case ID>`. */
   let caseToRetry: string | undefined;
@@ -99,37 +97,19 @@ export function createAttemptModel(
   /** Continues the unfinished attempt, if there is one, and restores what the learner had entered. */
   const resume = (): void => {
     const attempt = findUnfinished();
-    if (!attempt || !canResumeAttempt(state.value, attempt) || isLocked()) return;
+    if (!attempt || !canResume(attempt) || isLocked()) return;
     const [nextState, ...events] = askNextItem({ ...state.value, attempt, interruption: null }, clock.now());
     apply([restoreAttemptVisit(nextState, visitRecord.read()), ...events]);
   };
 
   const resumeOrBegin = (): void => {
     const attempt = findUnfinished();
-    if (attempt && !sync.isLapsed(attempt) && canResumeAttempt(state.value, attempt)) resume();
+    if (attempt && !sync.isLapsed(attempt) && canResume(attempt)) resume();
     else begin();
   };
 
-  /** The first case needs its rules, and the first one in a row that's ahead of the learner's reading needs a warning. */
-  const needsIntroduction = (): boolean => {
-    if (kind !== 'case' || findUnfinished()) return false;
-    const { attempts, questionHistory } = state.value;
-    const cases = assessment.caseBank?.cases ?? [];
-    const lastCase = findCase(attempts?.[0]?.items[0] ?? '', assessment);
-    if (!lastCase) return true;
-    const wasTaught = lastCase.lesson.every((section) => questionHistory.knownSections.has(section));
-    return wasTaught && findUntaughtCase(cases, questionHistory, toStudyDay(clock.now())) !== undefined;
-  };
-
-  /**
-   * Skips the start page, unless it has to introduce a case, or explain that the quiz has been taken today, can't be
-   * passed any more or covers unread sections.
-   */
   const followStartLink = (): void => {
-    const isLostQuiz = kind === 'quiz' && !canStillPassQuiz(findUnfinished()?.answers ?? []);
-    const isEarlyQuiz =
-      kind === 'quiz' && !findUnfinished() && listUnreadSections(assessment, state.value.knownSections).length > 0;
-    if (isLocked() || isLostQuiz || isEarlyQuiz || needsIntroduction()) set(closeAttempt(state.value, null));
+    if (needsStartPage(state.value, toStudyDay(clock.now()))) set(closeAttempt(state.value, null));
     else resumeOrBegin();
   };
 
@@ -192,12 +172,12 @@ export function createAttemptModel(
     resume,
     resumeOrBegin,
     followStartLink,
-    canResume: (attempt: DatedAttempt) => canResumeAttempt(state.value, attempt),
+    canResume,
     attemptToAbandon,
     /** Starts a new attempt. If that would throw away useful answers, the learner is asked first. */
     requestNewAttempt: () => {
       const attempt = findUnfinished();
-      if (attempt?.answers.length && (kind !== 'check' || canStillPass(attempt))) attemptToAbandon.value = attempt;
+      if (attempt && isWorthFinishing(attempt, assessment)) attemptToAbandon.value = attempt;
       else begin();
     },
     updateDraft: (draftChange: Partial<AnswerDraft>) => set(updateAnswerDraft(state.value, draftChange)),

@@ -3,8 +3,7 @@ import { useMemo } from 'preact/hooks';
 import type { Item } from '#content/questions/item.ts';
 import { assessmentRules, findItemBank, findNextItem } from '#study/assessment/assessment.ts';
 import { testsSameFact } from '#study/assessment/follow-up.ts';
-import { getItemSectionId } from '#study/assessment/item-section.ts';
-import { findSectionDoneDay } from '#study/progress/course/section-done-day.ts';
+import { isMissWaitingForLesson } from '#study/progress/course/attempt-steps.ts';
 import { describeCardReturn, describeMissedQuestionReturn } from '#study/planner/return-days.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
@@ -77,8 +76,8 @@ function useReturnDescription({ model, openItem }: AttemptQuestionProps): string
   // new miss may not be in the log yet.
   const wasAnsweredOnOpen = useMemo(() => submittedAnswer !== null, [item.id]);
   if (!collection || isExtraQuestion || submittedAnswer?.isRight !== false) return null;
-  const isSectionDone = findSectionDoneDay(collection.studyRows, getItemSectionId(item)) !== undefined;
-  if (model.state.value.assessment.kind !== 'check' && !isSectionDone) return 'once you’ve read its lesson';
+  const { assessment } = model.state.value;
+  if (isMissWaitingForLesson(item, assessment, collection.studyRows)) return 'once you’ve read its lesson';
   return wasAnsweredOnOpen
     ? describeCardReturn(collection, item.card)
     : describeMissedQuestionReturn(collection, item.card);

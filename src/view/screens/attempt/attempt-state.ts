@@ -111,17 +111,6 @@ export const findAttemptQuestion = (state: AttemptState, id: string): Item | und
 export const findAttemptItem = (state: AttemptState, id: string): AttemptItem | undefined =>
   findAttemptQuestion(state, id) ?? findCase(id, state.assessment);
 
-/** False if the attempt's next item is a drill and the drills failed to load, or if its only case has been removed. */
-export function canResumeAttempt({ assessment, drillFactory }: AttemptState, attempt: DatedAttempt): boolean {
-  const nextItem = findNextItem(attempt, assessment);
-  if (!nextItem) return assessment.kind !== 'case';
-  return (
-    drillFactory !== null ||
-    findCase(nextItem.id, assessment) !== undefined ||
-    assessment.banks.some(({ items }) => items.some(({ id }) => id === nextItem.id))
-  );
-}
-
 /** Returns the response that the learner is about to submit, or `undefined` if it's incomplete or already submitted. */
 export function getDraftResponse({ open }: AttemptState): ItemResponse | undefined {
   if (!open || open.given) return undefined;

@@ -1,5 +1,5 @@
 import type { ComponentType } from 'preact';
-import { findCase } from '#study/assessment/assessment.ts';
+import { assessmentRules, findCase } from '#study/assessment/assessment.ts';
 import type { Attempt, DatedAttempt } from '#study/assessment/attempt.ts';
 import { ItemQuestion } from '#view/features/item/item-question.tsx';
 import { href } from '#device/services/browser/navigation-service.ts';
@@ -24,8 +24,7 @@ export function PastAnswer({ model, attempt, number: questionNumber, Case }: Pas
   const answer = attempt.answers[questionNumber - 1];
   const item = answer && model.findItem(answer.item);
   const answeredItem = item && restoreAnsweredItem(attempt, item, answer);
-  // Only a check has a retry page.
-  const retryCount = assessment.kind === 'check' ? model.listMissedItems(attempt).length : 0;
+  const retryCount = assessmentRules[assessment.kind].offersRetry ? model.listMissedItems(attempt).length : 0;
   const [nextLabel, nextSuffix] = getNextLink(attempt, questionNumber, retryCount);
   const backButton = nextSuffix !== '' && <Button href={`#${attempt.attempt}`}>Back to results</Button>;
   const nextButton = (

@@ -18,7 +18,7 @@ import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { useTodayOverview } from '#view/features/day/use-day.ts';
 import { NextActionFooter, getNextCourseAction } from '#view/features/day/next-action.tsx';
 import { CourseRecord } from './course-record.tsx';
-import { listUnreadSections } from './unread-sections.ts';
+import { listUnreadSections } from '#study/progress/course/unread-sections.ts';
 import { readProgress } from './read-progress.ts';
 import { COURSE_FINISHED_TITLE, describeSectionsRead } from './progress-text.ts';
 

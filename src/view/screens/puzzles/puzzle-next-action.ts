@@ -3,7 +3,7 @@ import type { DayOverview } from '#study/planner/day-overview.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { getActionAfterSection, getNextDayAction, type NextAction } from '#view/features/day/next-action.tsx';
 import { MINUTES_PATH } from '#view/features/day/task-labels.ts';
-import { findNextPuzzle } from './next-puzzle.ts';
+import { findNextPuzzle } from '#study/progress/course/core-puzzles.ts';
 import type { PuzzleModel } from './puzzle-model.ts';
 
 export interface PuzzleNextAction {

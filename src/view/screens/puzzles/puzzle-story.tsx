@@ -12,7 +12,7 @@ import { GuessDialog } from './play/round-guess.tsx';
 import type { PuzzleModel } from './puzzle-model.ts';
 import { SIMULATOR_CAVEAT } from './puzzle-messages.ts';
 import styles from './puzzle-screen.module.css';
-import { listMainRounds, resolveReplacementRound } from './round-to-open.ts';
+import { listMainRounds, resolveReplacementRound } from '#study/progress/course/round-to-open.ts';
 import pageStyles from '#view/features/page/board-page.module.css';
 
 interface PuzzleStoryProps {

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import { formatList } from '#base/format-list.ts';
 import type { Collection } from '#study/planner/collection.ts';
-import { listWeakIdeas } from '#study/planner/weak-ideas.ts';
+import { findCaseToRetry, listWeakIdeas } from '#study/planner/weak-ideas.ts';
 import { getFirstGrades } from '#study/scheduling/session.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
@@ -24,10 +24,7 @@ export function PickedEnd({ model, modules, review: { collection, filter } }: Re
   const grades = getFirstGrades(session);
   const missedIds = [...grades].flatMap(([card, grade]) => (grade === 'again' ? card : []));
   const ideaIds = filter?.ideas ?? [];
-  const missedCase = listWeakIdeas(collection)
-    .filter(({ section }) => ideaIds.includes(section.id))
-    .flatMap(({ misses }) => misses)
-    .find(({ kind, day }) => kind === 'case' && day !== collection.today);
+  const missedCase = findCaseToRetry(collection, ideaIds);
   return (
     <>
       <div class={styles.listed}>

@@ -6,7 +6,7 @@ import type { EventBody } from '#study/progress/log/event.ts';
 import type { CheckRow, SectionRow } from '#study/progress/projections/rows.ts';
 import { courseRecordScreen } from '#view/screens/progress/course-record-screen.tsx';
 import { describeSectionsRead } from '#view/screens/progress/progress-text.ts';
-import { listUnreadSections } from '#view/screens/progress/unread-sections.ts';
+import { listUnreadSections } from '#study/progress/course/unread-sections.ts';
 import { addDeeperSection, lintFixtureAfter, fixturePaths, type CourseFixture } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';

@@ -3,7 +3,7 @@ import { useId } from 'preact/hooks';
 import type { CaseBank } from '#content/compiled.ts';
 import type { CaseFlaw, CaseItem } from '#content/questions/case.ts';
 import { APPROVAL, getCaseKey } from '#study/assessment/cases/case-answer.ts';
-import { findCaseRecord, isWaitingToReturn } from '#study/assessment/cases/case-record.ts';
+import { willMissReturn } from '#study/assessment/cases/case-record.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { AnsweredRow } from '#view/ui/answers/answered-options.tsx';
@@ -33,9 +33,7 @@ export function VerdictStep({ model, attempt, openCase, note, end, onContinue }:
   const { sentence: pick = APPROVAL, question } = draft.pairs;
   const key = getCaseKey(item);
   const isRight = pick === key;
-  // The record is missing until a first answer has been saved.
-  const record = findCaseRecord(questionHistory.caseRecords, item.id);
-  const comesBack = !isRight && (!record || (isWaitingToReturn(record) && record.first.day === attempt.day));
+  const comesBack = !isRight && willMissReturn(questionHistory.caseRecords, item.id, attempt.day);
   const whyFine = item.sentences.find((sentence) => sentence.id === pick)?.why;
   const lessonUrl = href(getParagraphPath(item.teaches, item.module));
   return (

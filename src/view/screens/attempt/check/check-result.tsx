@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { formatCount } from '#base/plural.ts';
 import { findPreviousAttempt, type DatedAttempt } from '#study/assessment/attempt.ts';
+import { findModuleFailedToday } from '#study/planner/retake.ts';
 import { buildReadingList } from '#study/assessment/reading-list.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
@@ -15,7 +16,6 @@ import { describeChange } from '../compare-attempts.ts';
 import { useResultFocus } from '../use-result-focus.ts';
 import { AnswerList } from './answer-list.tsx';
 import styles from './check-result.module.css';
-import { findModuleFailedToday } from './failed-today.ts';
 import { describeCheckResult, describeTestedOut } from './result-messages.ts';
 import { CheckResultActions, type CheckResultProps } from './result-actions.tsx';
 

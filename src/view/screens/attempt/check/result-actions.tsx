@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { CheckBank, ModuleSummary } from '#content/compiled.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
-import { isRetakeUrgent } from '#study/planner/retake.ts';
+import { findModuleFailedToday, isRetakeUrgent } from '#study/planner/retake.ts';
 import type { DatedAttempt } from '#study/assessment/attempt.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
@@ -16,7 +16,6 @@ import {
   type NextAction,
 } from '#view/features/day/next-action.tsx';
 import type { AttemptModel } from '../attempt-model.ts';
-import { findModuleFailedToday } from './failed-today.ts';
 import { formatRetryLabel } from './result-messages.ts';
 
 export interface CheckResultProps {

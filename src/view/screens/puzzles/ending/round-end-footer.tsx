@@ -4,7 +4,7 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import type { PuzzleModel } from '../puzzle-model.ts';
 import type { PuzzleNextAction } from '../puzzle-next-action.ts';
-import { listRoundsAfter } from '../round-to-open.ts';
+import { listRoundsAfter } from '#study/progress/course/round-to-open.ts';
 import { PuzzleEndFooter } from './puzzle-end-footer.tsx';
 
 interface RoundEndFooterProps {

@@ -1,7 +1,12 @@
 import type { VNode } from 'preact';
 import { ok } from '#base/result.ts';
 import type { PuzzleSummary } from '#content/compiled.ts';
-import { countSolvedPuzzles, listCorePuzzles, listExtraPuzzles } from '#study/progress/course/core-puzzles.ts';
+import {
+  countSolvedPuzzles,
+  listCorePuzzles,
+  listExtraPuzzles,
+  suggestPuzzle,
+} from '#study/progress/course/core-puzzles.ts';
 import { computePuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
 import type { Services } from '#device/services/services.ts';
 import { readStanding } from '#device/services/study/read-standing.ts';
@@ -11,7 +16,6 @@ import { useProgress } from '#view/features/page/use-progress.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { formatPuzzleCount } from '#view/features/formatting/puzzle-count.ts';
-import { suggestPuzzle } from '../next-puzzle.ts';
 import { PuzzleTiles, type PuzzleListProps } from './puzzle-tiles.tsx';
 import styles from './puzzles-screen.module.css';
 

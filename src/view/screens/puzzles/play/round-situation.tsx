@@ -10,7 +10,7 @@ import { classNames } from '#view/ui/styles/class-names.ts';
 import playStyles from './play-stage.module.css';
 import type { PuzzleModel } from '../puzzle-model.ts';
 import styles from '../puzzle-screen.module.css';
-import { listMainRounds } from '../round-to-open.ts';
+import { listMainRounds } from '#study/progress/course/round-to-open.ts';
 import { MAY_BE_IMPOSSIBLE_MESSAGE } from './round-messages.ts';
 import type { PuzzleStageProps } from '../stage-props.ts';
 

@@ -5,7 +5,6 @@ import type { Assessment } from '#study/assessment/assessment.ts';
 import { isWaitingToReturn } from '#study/assessment/cases/case-record.ts';
 import { buildCasePractice } from '#study/progress/course/build-quizzes.ts';
 import type { Services } from '#device/services/services.ts';
-import { START_FRAGMENT } from '#view/features/modules/quiz-paths.ts';
 import { createAttemptModel, type AttemptModel } from '#view/screens/attempt/attempt-model.ts';
 import { answerOpenItem, settle, takeAttempt } from '#tests/support/attempt-taker.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -64,12 +63,6 @@ function fillDisk(): () => void {
 }
 
 describe('a case on its own', () => {
-  test('Today’s link introduces the first case, and goes straight to an open one', async () => {
-    expect((await openTab(services, practice, START_FRAGMENT)).state.value.open).toBeNull();
-    const id = getOpenId(await answer(services, practice, []));
-    expect(getOpenId(await openTab(services, practice, START_FRAGMENT))).toBe(id);
-  });
-
   test('a miss offers no follow-up, and its link reopens the verdict', async () => {
     const model = await answer(services, practice, [false]);
     expect(model.findOfferedVariant()).toBeNull();

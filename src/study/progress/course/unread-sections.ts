@@ -1,5 +1,5 @@
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
-import { rankSectionFamiliarity, isAddedSince } from '#study/progress/course/familiarity.ts';
+import { rankSectionFamiliarity, isAddedSince } from './familiarity.ts';
 import type { SectionRow } from '#study/progress/projections/rows.ts';
 
 export interface UnreadSection {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { PuzzleRow } from '#study/progress/projections/rows.ts';
-import { findNextPuzzle } from '#view/screens/puzzles/next-puzzle.ts';
+import { findNextPuzzle } from '#study/progress/course/core-puzzles.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 
 const puzzles = ['a', 'b', 'c', 'd'].map((id) => ({

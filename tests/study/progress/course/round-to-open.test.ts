@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ProvenRound } from '#content/compiled.ts';
 import type { PuzzleRow } from '#study/progress/projections/rows.ts';
-import { listRoundsAfter, chooseRoundToOpen } from '#view/screens/puzzles/round-to-open.ts';
+import { listRoundsAfter, chooseRoundToOpen } from '#study/progress/course/round-to-open.ts';
 import { fixturePuzzle } from '#tests/support/fixture-puzzle.ts';
 
 const { rounds } = fixturePuzzle;

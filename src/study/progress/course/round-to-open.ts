@@ -4,7 +4,7 @@
  */
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
 import { REPAIR_ROUND_ID } from '#content/puzzles/repair.ts';
-import { isRoundSolved } from '#study/progress/course/puzzle-progress.ts';
+import { isRoundSolved } from './puzzle-progress.ts';
 import type { PuzzleRow } from '#study/progress/projections/rows.ts';
 
 /** Returns the puzzle's normal sequence of rounds, without the extra ones that players have to seek out. */
