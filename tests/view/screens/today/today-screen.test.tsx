@@ -17,6 +17,7 @@ import { buildPuzzleSolved } from '#tests/support/puzzle-events.ts';
 import { buildFinishedQuiz } from '#tests/support/quiz-events.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { appendGrade } from '#tests/support/studying.ts';
+import { createDailyLearner } from '#tests/support/daily-learner.ts';
 
 let services: FakeServices;
 beforeEach(() => {
@@ -271,6 +272,17 @@ test('a day is never called done or empty while the cards can’t be loaded', as
     content: { ...services.content, deck: () => Promise.reject(new ContentUnavailable('cards.json')) },
   });
   await screen.findByRole('heading', { name: 'Cards not downloaded yet' });
+});
+
+test('an unfinished check is the next day’s task, and its link opens the next question', async () => {
+  const learner = await createDailyLearner(services.content);
+  await learner.check('9.1', 1, 1);
+  learner.wait(1);
+  await renderToday({ ...services, ...learner.services });
+  expect((await screen.findByRole('link', { name: /^Finish check/ })).getAttribute('href')).toBe(
+    '/check/9.1/#continue',
+  );
+  expect(queryFirstQuestion()).toBeNull();
 });
 
 test('a check that hasn’t been passed yet shows its last score', async () => {
