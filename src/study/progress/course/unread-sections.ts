@@ -15,7 +15,7 @@ export interface UnreadSection {
  * 2. "Go deeper" sections before core sections, which a passed check has covered.
  * 3. One from each module in turn, except that sections added since `finishedAt` stay in course order.
  */
-export function listUnreadSections(
+export function listSectionsLeftToRead(
   modules: readonly ModuleSummary[],
   rows: readonly SectionRow[],
   finishedAt: number,

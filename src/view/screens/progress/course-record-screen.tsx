@@ -18,7 +18,7 @@ import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { useTodayOverview } from '#view/features/day/use-day.ts';
 import { NextActionFooter, getNextCourseAction } from '#view/features/day/next-action.tsx';
 import { CourseRecord } from './course-record.tsx';
-import { listUnreadSections } from '#study/progress/course/unread-sections.ts';
+import { listSectionsLeftToRead } from '#study/progress/course/unread-sections.ts';
 import { readProgress } from './read-progress.ts';
 import { COURSE_FINISHED_TITLE, describeSectionsRead } from './progress-text.ts';
 
@@ -92,7 +92,7 @@ function SectionOffers({ index: { modules }, drawings, sections, finishingPass }
       announce(`${COURSE_FINISHED_TITLE}. ${readingSummary} You passed check ${finishingPass.module} with ${score}.`),
     [],
   );
-  const offers = listUnreadSections(modules, sections, finishedAt).filter(
+  const offers = listSectionsLeftToRead(modules, sections, finishedAt).filter(
     ({ section }, index) => index < DEFAULT_OFFER_COUNT || isAddedSince(section, finishedAt),
   );
   const getSectionNote = (section: SectionSummary): string | undefined => {

@@ -6,7 +6,7 @@ import type { EventBody } from '#study/progress/log/event.ts';
 import type { CheckRow, SectionRow } from '#study/progress/projections/rows.ts';
 import { courseRecordScreen } from '#view/screens/progress/course-record-screen.tsx';
 import { describeSectionsRead } from '#view/screens/progress/progress-text.ts';
-import { listUnreadSections } from '#study/progress/course/unread-sections.ts';
+import { listSectionsLeftToRead } from '#study/progress/course/unread-sections.ts';
 import { addDeeperSection, lintFixtureAfter, fixturePaths, type CourseFixture } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
@@ -149,13 +149,13 @@ const skippedRow: SectionRow = { ...buildReadRow('skipped'), isSkipped: true };
 
 test('unread sections are ordered: newly added, then steps, then texts from each module in turn, then the first-visit topic', () => {
   // The learner finished on day 100, so `added` (day 200) is new to them, but `text-b` (day 50) isn't.
-  const ids = listUnreadSections(modules, [skippedRow], 100 * DAY_MS).map(({ section }) => section.id);
+  const ids = listSectionsLeftToRead(modules, [skippedRow], 100 * DAY_MS).map(({ section }) => section.id);
   expect(ids).toEqual(['added', 'steps', 'core', 'text-a', 'text-c', 'text-b', 'first-visit']);
 });
 
 test('the closing section comes first, because finishing the course doesn’t include it', () => {
   const withClosing = [...modules, buildModule('3', [], [buildSection('closing', { isClosing: true })])];
-  expect(listUnreadSections(withClosing, [], 100 * DAY_MS)[0]?.section.id).toBe('closing');
+  expect(listSectionsLeftToRead(withClosing, [], 100 * DAY_MS)[0]?.section.id).toBe('closing');
 });
 
 test('added sections are in course order, even for a learner who finished on the day they were released', () => {
@@ -169,7 +169,7 @@ test('added sections are in course order, even for a learner who finished on the
     buildModule('2', [], [buildSection('c', addedOnDay200)]),
   ];
   const listUnreadIds = (finishDay: number) =>
-    listUnreadSections(extendedModules, [], finishDay * DAY_MS).map(({ section }) => section.id);
+    listSectionsLeftToRead(extendedModules, [], finishDay * DAY_MS).map(({ section }) => section.id);
   expect(listUnreadIds(199)).toEqual(['a', 'b', 'c', 'old']);
   expect(listUnreadIds(200.5)).toEqual(['a', 'b', 'c', 'old']);
   expect(listUnreadIds(201)[0]).toBe('old');
