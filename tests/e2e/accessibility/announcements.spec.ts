@@ -45,20 +45,3 @@ test('opening a section from its module page focuses the text of its first step'
   await page.locator('main a[href$="/slow-or-dead/"]').first().press('Enter');
   await expect(page.locator('[data-opens-step]')).toBeFocused();
 });
-
-test('the answer options of a design and of an outage don’t repeat the question in their label', async ({ page }) => {
-  await open(page, 'design/retry/');
-  await expect(page.getByRole('group', { name: 'Your answer' })).toBeVisible();
-  await expect(page.getByRole('group', { name: /How many faults/ })).toHaveCount(0);
-  await open(page, 'outages/zalando-2019/');
-  await page.getByRole('button', { name: 'Look around' }).tap();
-  await expect(page.getByRole('group', { name: 'Your answer' })).toBeVisible();
-  await expect(page.getByRole('group', { name: 'Why do all the calls fail?' })).toHaveCount(0);
-});
-
-test('the table of logs has no columns for entries that no server has', async ({ page }) => {
-  await open(page, 'lab/#protocol=raft&size=3&seed=1&rounds=2&loss=0&copies=0&time=1500');
-  const logs = page.getByRole('table', { name: 'Logs' });
-  await expect(logs.getByRole('columnheader')).toHaveText(['log', '1', '2']);
-  await expect(logs.getByRole('cell')).toHaveCount(6);
-});

@@ -10,14 +10,14 @@ import { FLAWED_CASE_ID, caseStep, offerSingleCase, readCase } from '../support/
 import { enterResponse } from '../support/check-taker.ts';
 import { readCheckBank } from '../support/course.ts';
 import { LAPTOP_VIEWPORT } from '#tests/e2e/support/wide-layout.ts';
-import { tabTo } from '../support/keyboard.ts';
-import { reviewCounter, openReview, waitForReadingTime, showAnswer } from '../support/learner.ts';
+import { openReview, showAnswer } from '../support/learner.ts';
 import { startSingleItemCheck } from '../support/one-question.ts';
 import { hasThreeOptions, openStep } from '../support/open-step.ts';
 import { buttonNamed } from '../support/own-cards.ts';
 import { expectMoves, openPuzzle, openRoundTool } from '../support/puzzle-player.ts';
 import { stepVerdict } from '../support/steps.ts';
 import { seedStudiedWeeks } from '../support/studied-weeks.ts';
+import { tagWalkCases } from '../support/walk.ts';
 
 test.use({
   viewport: LAPTOP_VIEWPORT,
@@ -29,6 +29,8 @@ test.use({
 });
 
 interface AnswerControl {
+  /** What the learner operates, which decides who gets Enter and Space. The long suite tests one control of each. */
+  readonly widget: 'buttons' | 'checkboxes' | 'radios' | 'diagram' | 'dial';
   /** Navigates to a screen that shows the control, unanswered. */
   readonly open: (page: Page) => Promise<unknown>;
   /** The keys to press to give an answer, in order. */
@@ -81,6 +83,7 @@ async function startCase(page: Page): Promise<void> {
 
 const controls: Record<string, AnswerControl> = {
   'a lesson’s option': {
+    widget: 'buttons',
     open: (page) => openStep(page, (step) => hasThreeOptions(step) && !listAskOptions(step.ask!)[1]?.isRight),
     // Enter and Space must not reveal the answer to an unanswered question.
     keys: ['Enter', 'Space', '2'],
@@ -89,6 +92,7 @@ const controls: Record<string, AnswerControl> = {
     expectAfterEnter: expectOneMiss,
   },
   'a lesson’s checkboxes': {
+    widget: 'checkboxes',
     open: (page) =>
       openStep(page, ({ ask }) => ask?.kind === 'choose' && ask.options.filter((option) => option.isRight).length > 2),
     keys: ['1', '3', 'Space', 'Enter'],
@@ -99,18 +103,21 @@ const controls: Record<string, AnswerControl> = {
     },
   },
   'several parts of a diagram': {
+    widget: 'diagram',
     open: (page) => openStep(page, ({ ask }) => ask?.kind === 'point' && ask.isSeveral === true),
     keys: ['1', 'Enter'],
     clicks: (page) => [page.locator('[data-scene] button').first()],
     expectAnswered: expectVerdict,
   },
   'a dial': {
+    widget: 'dial',
     open: (page) => openStep(page, ({ ask }, _, { id }) => ask?.kind === 'dial' && id === 'slow-or-dead'),
     keys: ['5', 'Enter'],
     clicks: (page) => [page.getByRole('radio').nth(4)],
     expectAnswered: (page) => expect(page.locator('[data-position]').nth(4)).toHaveAttribute('data-right'),
   },
   'the points of a model answer': {
+    widget: 'checkboxes',
     open: async (page) => {
       await openStep(page, 'own-words');
       await buttonNamed(page, 'Show a model answer').waitFor();
@@ -125,12 +132,14 @@ const controls: Record<string, AnswerControl> = {
     },
   },
   'a check’s option': {
+    widget: 'radios',
     open: (page) => startCheckOfKind(page, 'single'),
     keys: ['2', 'Enter'],
     clicks: (page) => [optionRow(page, 2)],
     expectAnswered: expectConfidencePrompt,
   },
   'an unscored question': {
+    widget: 'radios',
     open: async (page) => {
       await enterResponse(page, await startCheckOfKind(page, 'single'), false);
       await buttonNamed(page, 'Guess').click();
@@ -143,6 +152,7 @@ const controls: Record<string, AnswerControl> = {
     expectAnswered: expectMarked,
   },
   'a case’s sentence and question': {
+    widget: 'radios',
     open: startCase,
     // Enter must not continue without a sentence, and then leads to the questions until one is picked.
     keys: ['Enter', '2', 'Enter', 'Space', 'Enter'],
@@ -151,6 +161,7 @@ const controls: Record<string, AnswerControl> = {
     expectAnswered: (page) => expect(caseStep(page, 'explain').locator('h1:focus')).toHaveAccessibleDescription(/^2 /),
   },
   'an outage’s option': {
+    widget: 'buttons',
     open: async (page) => {
       await open(page, 'outages/zalando-2019/');
       await buttonNamed(page, 'Look around').click();
@@ -161,6 +172,7 @@ const controls: Record<string, AnswerControl> = {
     expectAfterEnter: (page) => expect(page.locator('[data-answered=false]')).toBeVisible(),
   },
   'a puzzle’s guess': {
+    widget: 'buttons',
     open: async (page) => {
       await open(page, 'puzzles/charged-or-not/');
       await openRoundTool(page, 'Guess first');
@@ -171,6 +183,7 @@ const controls: Record<string, AnswerControl> = {
     expectAfterEnter: (page) => expectMoves(page, 0),
   },
   'a board': {
+    widget: 'buttons',
     open: (page) => openPuzzle(page, 'puzzles/one-vote-each/'),
     keys: ['1'],
     clicks: (page) => [boardAction(page, 'B times out')],
@@ -178,6 +191,7 @@ const controls: Record<string, AnswerControl> = {
     expectAfterEnter: (page) => expectMoves(page, 1),
   },
   'a claim': {
+    widget: 'buttons',
     open: async (page) => {
       await openPuzzle(page, 'puzzles/charged-twice/');
       await buttonNamed(page, 'Impossible').click();
@@ -189,6 +203,7 @@ const controls: Record<string, AnswerControl> = {
     expectAfterEnter: (page) => expectMoves(page, 0),
   },
   'a question in the lab': {
+    widget: 'buttons',
     open: async (page) => {
       await page.emulateMedia({ reducedMotion: 'no-preference' });
       await open(page, 'lab/');
@@ -208,6 +223,7 @@ const controls: Record<string, AnswerControl> = {
     expectAfterEnter: (page) => expect(page.locator('[data-option]')).toHaveCount(0),
   },
   'a two-button card': {
+    widget: 'buttons',
     open: async (page) => {
       await open(page, 'cards/cram/?module=5.1');
       await showAnswer(page);
@@ -219,14 +235,14 @@ const controls: Record<string, AnswerControl> = {
   },
 };
 
-for (const [name, control] of Object.entries(controls)) {
-  test(`${name}: by keyboard`, async ({ page }) => {
+for (const [[name, control], details] of tagWalkCases(Object.entries(controls), ([, { widget }]) => [widget])) {
+  test(`${name}: by keyboard`, details, async ({ page }) => {
     await control.open(page);
     for (const key of control.keys) await page.keyboard.press(key);
     await control.expectAnswered(page);
   });
 
-  test(`${name}: by clicking and then pressing Enter`, async ({ page }) => {
+  test(`${name}: by clicking and then pressing Enter`, details, async ({ page }) => {
     await control.open(page);
     for (const target of control.clicks(page)) await target.click();
     if (control.expectAfterEnter) await control.expectAnswered(page);
@@ -234,31 +250,6 @@ for (const [name, control] of Object.entries(controls)) {
     await (control.expectAfterEnter ?? control.expectAnswered)(page);
   });
 }
-
-test('holding Enter down makes only one move', async ({ page }) => {
-  await openPuzzle(page, 'puzzles/one-vote-each/');
-  await tabTo(page, page.locator('[data-moves] button').first());
-  for (let repeats = 0; repeats < 4; repeats++) await page.keyboard.down('Enter');
-  await page.keyboard.up('Enter');
-  await expectMoves(page, 1);
-});
-
-test('a menu button that was clicked, not tabbed to, doesn’t capture Space after its dialog closes', async ({
-  page,
-  site,
-}) => {
-  await seedStudiedWeeks(page, site.url);
-  await openReview(page);
-  await showAnswer(page);
-  await buttonNamed(page, 'Card options').click();
-  await buttonNamed(page, 'Edit').click();
-  await page.getByRole('dialog').getByLabel('Question').pressSequentially('So: ');
-  await buttonNamed(page, 'Save').click();
-  await expect(buttonNamed(page, 'Card options')).toBeFocused();
-  await waitForReadingTime(page);
-  await page.keyboard.press('Space');
-  await expect(reviewCounter(page)).toHaveText(/^2 of /);
-});
 
 test('a button only shows the focus ring if Enter would press it', async ({ page, site }) => {
   await seedStudiedWeeks(page, site.url);

@@ -1,7 +1,6 @@
-/** The app works with browser translation, other locales' number formats, contrast themes and printing. */
+/** The app works with browser translation, contrast themes and printing. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
-import { readCheckBank } from '../support/course.ts';
 import {
   reviewCounter,
   gradeButton,
@@ -10,7 +9,6 @@ import {
   openReview,
   showAnswer,
 } from '../support/learner.ts';
-import { startSingleItemCheck } from '../support/one-question.ts';
 import { fillNewCard, saveCard } from '../support/own-cards.ts';
 import { firstQuestionOption } from '../support/first-question.ts';
 
@@ -53,30 +51,26 @@ function startTranslating(page: Page, nodeKind: 'font' | 'text'): Promise<void> 
 
 const readUpperCaseText = async (locator: Locator) => ((await locator.textContent()) ?? '').toUpperCase();
 
-for (const nodeKind of ['font', 'text'] as const) {
-  test(`a figure translated into ${nodeKind} nodes shows the same text as the original at each step`, async ({
-    page,
-  }) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await open(page, '');
-    await firstQuestionOption(page, true).click();
-    const figure = page.getByRole('figure', { name: 'What happened' });
-    const slider = figure.getByRole('slider');
-    await slider.press('End');
-    const originalTexts: string[] = [];
-    const keys = ['Home', 'ArrowRight', 'End', 'ArrowLeft'];
-    for (const key of keys) {
-      await slider.press(key);
-      originalTexts.push(await readUpperCaseText(figure));
-    }
-    expect(new Set(originalTexts).size).toBe(keys.length);
-    await startTranslating(page, nodeKind);
-    for (const [index, key] of keys.entries()) {
-      await page.keyboard.press(key);
-      await expect.poll(() => readUpperCaseText(page.locator('figure').first())).toBe(originalTexts[index]);
-    }
-  });
-}
+test('a translated figure shows the same text as the original at each step', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, '');
+  await firstQuestionOption(page, true).click();
+  const figure = page.getByRole('figure', { name: 'What happened' });
+  const slider = figure.getByRole('slider');
+  await slider.press('End');
+  const originalTexts: string[] = [];
+  const keys = ['Home', 'ArrowRight', 'End', 'ArrowLeft'];
+  for (const key of keys) {
+    await slider.press(key);
+    originalTexts.push(await readUpperCaseText(figure));
+  }
+  expect(new Set(originalTexts).size).toBe(keys.length);
+  await startTranslating(page, 'text');
+  for (const [index, key] of keys.entries()) {
+    await page.keyboard.press(key);
+    await expect.poll(() => readUpperCaseText(page.locator('figure').first())).toBe(originalTexts[index]);
+  }
+});
 
 test('a translated review still updates its counter, and unchanged text keeps its translation', async ({ page }) => {
   await addConceptToReviews(page);
@@ -89,21 +83,6 @@ test('a translated review still updates its counter, and unchanged text keeps it
   await expect(page.getByRole('button', { name: 'SHOW ANSWER', exact: true })).toBeVisible();
   await expect(currentReviewCard(page).locator('p:visible').last()).toBeFocused();
   expect(await translatedTab?.evaluate((font) => font.isConnected)).toBe(true);
-});
-
-test.describe('in a German browser', () => {
-  test.use({ locale: 'de-DE' });
-
-  test('2.000 is read as two thousand, and the field says so before the answer is marked', async ({ page }) => {
-    const bank = readCheckBank('5.1');
-    const item = bank.items.find(({ id }) => id === 'least-round-trip-in-fibre');
-    if (!item) throw new Error('the question is gone');
-    await startSingleItemCheck(page, bank, item);
-    await page.getByRole('textbox').fill('2.000');
-    await expect(page.getByRole('textbox')).toHaveAccessibleDescription(/Read as 2000\./);
-    await page.getByRole('button', { name: 'Think so' }).click();
-    await expect(page.locator('[data-option][data-right=false]')).toContainText('2,000');
-  });
 });
 
 const readStyle = (locator: Locator, propertyName: string) =>

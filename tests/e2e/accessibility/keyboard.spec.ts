@@ -8,13 +8,11 @@ import { isFocusCovered, pressWithKeyboard, tabTo } from '../support/keyboard.ts
 import {
   waitForStep,
   reviewCounter,
-  gradeButton,
   currentReviewCard,
   openReview,
   waitForReadingTime,
   sectionSavedIndicator,
 } from '../support/learner.ts';
-import { readStoredRow } from '#tests/e2e/support/database.ts';
 import { seedStudiedWeeks } from '../support/studied-weeks.ts';
 import { firstQuestionOption } from '../support/first-question.ts';
 import { readTrackFront } from '../support/course.ts';
@@ -30,6 +28,11 @@ const pageHeading = (page: Page) => page.locator('main h1');
 const focusedStepStart = (page: Page) => page.locator('main :is(h2, [data-opens-step]):focus');
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name });
+
+function readFirstSteps(): readonly Step[] {
+  const { steps, mainSteps } = readCoreSection(readTrackFront().track.hook!.startsAt);
+  return steps.slice(0, mainSteps);
+}
 
 test('a learner can answer the first question, read a section, choose their minutes and get to its cards', async ({
   page,
@@ -50,8 +53,7 @@ test('a learner can answer the first question, read a section, choose their minu
   await expect(page.getByRole('slider', { name: 'Step' })).toBeFocused();
   await pressWithKeyboard(page, link(page, 'Start the first lesson'));
 
-  const { steps, mainSteps } = readCoreSection(readTrackFront().track.hook!.startsAt);
-  await completeSectionByKeyboard(page, steps.slice(0, mainSteps));
+  await completeSectionByKeyboard(page, readFirstSteps());
   await expect(sectionSavedIndicator(page)).toBeVisible();
   await expect(pageHeading(page)).toBeFocused();
   await pressWithKeyboard(page, link(page, 'Next: Plan your days'));
@@ -112,7 +114,9 @@ async function completeSectionByKeyboard(page: Page, steps: readonly Step[]): Pr
   }
 }
 
-for (const kind of listUsedActions().filter((action) => action !== 'own-words')) {
+// The first test already misses and solves every kind of step in the first section.
+const skippedKinds = new Set(['own-words', ...readFirstSteps().map(({ ask }) => ask?.kind)]);
+for (const kind of listUsedActions().filter((action) => !skippedKinds.has(action))) {
   test(`a “${kind}” step can be answered wrongly and retried`, async ({ page }) => {
     await missAndSolve(page, await openStep(page, kind));
   });
@@ -120,17 +124,6 @@ for (const kind of listUsedActions().filter((action) => action !== 'own-words'))
 
 test('several parts of a diagram can be selected, and selected again after a wrong answer', async ({ page }) => {
   await missAndSolve(page, await openStep(page, ({ ask }) => ask?.kind === 'point' && ask.isSeveral === true));
-});
-
-test('the arrow keys turn a dial, and after Submit its positions are labelled with their readings', async ({
-  page,
-}) => {
-  const { ask } = await openStep(page, (step) => step.ask?.kind === 'dial' && step.ask.readings !== undefined);
-  const [reading] = (ask?.kind === 'dial' && ask.readings) || [];
-  const radios = page.getByRole('radiogroup').getByRole('radio');
-  await pressWithKeyboard(page, button(page, 'Submit'));
-  await createKeyboardDriver(page).selectRadio(radios, 0, 1);
-  await expect(radios.nth(1).and(page.getByRole('radio', { name: reading!, checked: true }))).toBeFocused();
 });
 
 test('Space activates the focused control, and closing a dialog restores the focus', async ({ page, site }) => {
@@ -213,29 +206,6 @@ test('when Tab moves the focus through a form, the bar at the bottom never cover
     expect(await isFocusCovered(page)).toBe(false);
     await page.keyboard.press('Tab');
   }
-});
-
-test('single-key shortcuts can be switched off', async ({ page, site }) => {
-  await seedStudiedWeeks(page, site.url);
-  await open(page, 'you/settings/');
-  const shortcutsSwitch = page.getByRole('switch', { name: 'Single-key shortcuts' });
-  await tabTo(page, page.locator('summary', { hasText: 'Keyboard' }));
-  await page.keyboard.press('Enter');
-  await tabTo(page, shortcutsSwitch);
-  await page.keyboard.press('Space');
-  await expect(shortcutsSwitch).not.toBeChecked();
-  await expect.poll(async () => (await readStoredRow(page, 'settings', 'all'))?.shortcuts).toBe(false);
-  await openReview(page);
-  // The screen shows key hints when shortcuts are on, so no hint may appear here, even for a moment.
-  await expect(page.locator('main [data-keys], main kbd')).toHaveCount(0);
-  await page.keyboard.press('Space');
-  await expect(button(page, 'Show answer')).toBeVisible();
-  await pressWithKeyboard(page, button(page, 'Show answer'));
-  await waitForReadingTime(page);
-  await page.keyboard.press('3');
-  await page.keyboard.press('u');
-  await expect(gradeButton(page, 'Good')).toBeVisible();
-  await expect(reviewCounter(page)).toHaveText(/^1 of /);
 });
 
 test('a term’s definition opens below its line, so the full stop stays next to the term', async ({ page }) => {

@@ -5,6 +5,7 @@ import { test } from '../support/shared-tab-test.ts';
 import { LAPTOP_VIEWPORT } from '#tests/e2e/support/wide-layout.ts';
 import { openStep, listUsedActions } from '../support/open-step.ts';
 import { playOutage } from '../support/outage.ts';
+import { tagWalkCases } from '../support/walk.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
@@ -44,8 +45,9 @@ async function expectUnchangedAfterAnswer(page: Page, ...buttonNames: string[]):
   expect(await readAppearances(), page.url()).toEqual(appearancesBefore);
 }
 
-for (const size of [{ width: 320, height: 640 }, { width: 640, height: 360 }, LAPTOP_VIEWPORT]) {
-  test(`footers stay the same after an answer at ${size.width} × ${size.height}`, async ({ page }) => {
+const sizes = [{ width: 320, height: 640 }, { width: 640, height: 360 }, LAPTOP_VIEWPORT];
+for (const [size, details] of tagWalkCases(sizes, ({ width }) => [width < 900 ? 'phone' : 'laptop'])) {
+  test(`footers stay the same after an answer at ${size.width} × ${size.height}`, details, async ({ page }) => {
     await page.setViewportSize(size);
     // Here, an action is a kind of question that a lesson step asks.
     for (const kind of listUsedActions().filter((action) => action !== 'own-words')) {

@@ -50,10 +50,3 @@ test('a puzzle shows its goal, all its machines and its buttons at once', async 
   await timers.last().tap();
   await expectMoves(page, 1);
 });
-
-test('on a phone in portrait, the lab keeps its buttons in view below a broken rule', async ({ page }) => {
-  await page.setViewportSize({ width: 360, height: 740 });
-  await open(page, 'lab/#protocol=quorum-register&without=versionIsNotAsked&seed=1&rounds=3&time=500');
-  await expect(page.getByText('What the clients saw')).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Next step', exact: true })).toBeInViewport({ ratio: 1 });
-});

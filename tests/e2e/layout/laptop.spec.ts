@@ -197,15 +197,6 @@ test('a check can be completed with the keyboard alone, and its confidence butto
   expect(positions.size).toBe(1);
 });
 
-test('the slash key opens search, unless the page has its own search field', async ({ page }) => {
-  await open(page, 'outages/zalando-2019/');
-  await page.keyboard.press('/');
-  await expect(page).toHaveURL(/\/search\/$/);
-  await open(page, 'cards/');
-  await page.keyboard.press('/');
-  await expect(page.getByLabel('Search cards')).toBeFocused();
-});
-
 for (const [name, size] of Object.entries({ laptop: LAPTOP_VIEWPORT, tablet: TABLET_VIEWPORT })) {
   test(`Learn shows every section and check at once on a ${name}`, async ({ page }) => {
     test.skip(hasAdditions(), 'This budget is for the course without added content.');

@@ -8,7 +8,6 @@
 import { expect } from '#tests/e2e/support/app-test.ts';
 import { readModulePuzzles } from '#tests/e2e/support/course.ts';
 import { playByTouch } from '#tests/e2e/support/round-by-touch.ts';
-import { tagWalkCases } from '#tests/e2e/support/walk.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
 import { buildProvenRoundGame } from '#tests/e2e/support/solution-taps.ts';
 
@@ -24,17 +23,10 @@ const SCREENS = [
 const cases = ['5.1', '5.2', '5.3']
   .flatMap(readModulePuzzles)
   .flatMap((puzzle) => SCREENS.map((screen) => ({ puzzle, ...screen })));
+expect(cases).not.toEqual([]);
 
-/** Returns the features that distinguish a puzzle's boards and endings at a given width. */
-const getKinds = ({ puzzle, width }: (typeof cases)[number]): readonly string[] =>
-  puzzle.rounds.flatMap((round) => [
-    `${buildProvenRoundGame(round).names.length} machines`,
-    `${round.truth.kind} at ${width} px`,
-    ...(puzzle.isExtra ? [] : ['core']),
-  ]);
-
-for (const [{ puzzle, width, height, mustFit }, details] of tagWalkCases(cases, getKinds)) {
-  test(`at ${width} px, nothing overlaps in ${puzzle.id}, and its moves are in reach`, details, async ({ page }) => {
+for (const { puzzle, width, height, mustFit } of cases) {
+  test(`at ${width} px, nothing overlaps in ${puzzle.id}, and its moves are in reach`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const minTimelineShare = mustFit && !puzzle.isExtra ? 0.4 : 0;
     for (const round of puzzle.rounds) {

@@ -80,22 +80,6 @@ test('the list of cards prints its cards without its controls, and says how many
   await expect(page.getByRole('combobox').or(page.getByRole('link', { name: /^Cram/ }))).toHaveCount(0);
 });
 
-test('a term that expands to its definition is printed as a plain word', async ({ page }) => {
-  await open(page, 'questions/review/#kubernetes-controller');
-  await page.emulateMedia({ media: 'print' });
-  await expect(page.getByRole('button', { name: 'Raft' }).first()).toBeVisible();
-  await expect(page.getByRole('button', { name: 'New review' })).toBeHidden();
-});
-
-test('a printed section mentions a recorded run but omits its commands, which need the warning on the run’s own page', async ({
-  page,
-}) => {
-  await open(page, 'learn/5.2/operating-etcd/');
-  const text = await printPage(page);
-  expect(text).toContain('Seen on etcd');
-  expect(text).not.toMatch(/etcdctl (compact|defrag)|kill -/);
-});
-
 test('the ten cards and the table of questions take at most three sheets, even with the largest text', async ({
   page,
 }) => {
@@ -108,11 +92,6 @@ test('the ten cards and the table of questions take at most three sheets, even w
   for (const format of ['A4', 'Letter']) {
     expect((await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)?.length).toBeLessThanOrEqual(3);
   }
-});
-
-test('the table of questions prints with space for the answers', async ({ page }) => {
-  await open(page, 'questions/');
-  expect(await printPage(page)).toMatch(/Answer(.+\?){6}/);
 });
 
 // `listed` is how many of the attempts the printed record lists.

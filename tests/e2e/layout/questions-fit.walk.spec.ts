@@ -15,7 +15,6 @@ import { expect } from '#tests/e2e/support/app-test.ts';
 import { readCheckBank, readDeeperBank } from '#tests/e2e/support/course.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
 import { startSingleItemCheck } from '#tests/e2e/support/one-question.ts';
-import { tagWalkCases } from '#tests/e2e/support/walk.ts';
 import { waitForLayout } from '#tests/e2e/support/frames.ts';
 
 const phoneViewport = { width: 360, height: 740 };
@@ -115,18 +114,13 @@ const drills = modules.flatMap((module) =>
     .filter(({ id }) => readCheckBank(module).drills.some((bankDrill) => bankDrill.id === id))
     .flatMap((family) => drillLevels.map((level) => ({ module, family, level }))),
 );
+for (const cases of [questions, drills]) expect(cases).not.toEqual([]);
 
-// A module's longest questions come first, so they're the ones that get picked to represent their kinds.
-for (const [{ module, item }, details] of tagWalkCases(questions, (testCase) => [
-  `${testCase.module} ${testCase.item.kind}`,
-])) {
-  test(`the question ${item.id} fits a phone`, details, ({ page }) => expectToFit(page, module, item));
+for (const { module, item } of questions) {
+  test(`the question ${item.id} fits a phone`, ({ page }) => expectToFit(page, module, item));
 }
 
-for (const [{ module, family, level }, details] of tagWalkCases(drills, (testCase) => [
-  `${testCase.module} ${testCase.level}`,
-])) {
-  test(`the longest drill of ${family.id} at level ${level} fits a phone in check ${module}`, details, ({ page }) =>
-    expectToFit(page, module, findLongestDrill(family, level)),
-  );
+for (const { module, family, level } of drills) {
+  test(`the longest drill of ${family.id} at level ${level} fits a phone in check ${module}`, ({ page }) =>
+    expectToFit(page, module, findLongestDrill(family, level)));
 }

@@ -5,9 +5,9 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import { readCheckBank } from '../support/course.ts';
-import { expectFocusOn } from '#tests/e2e/support/announcements.ts';
 import { startSingleItemCheck } from '../support/one-question.ts';
 import { fillNewCard, buttonNamed } from '../support/own-cards.ts';
+import { tagWalkCases } from '../support/walk.ts';
 
 test.use({ serviceWorkers: 'block', viewport: { width: 360, height: 740 } });
 
@@ -42,53 +42,40 @@ async function expectAboveKeyboard(control: Locator): Promise<void> {
   await expect.poll(() => control.evaluate(isUncovered, VISIBLE_HEIGHT_PX)).toBe(true);
 }
 
-for (const [name, openKeyboard] of Object.entries(keyboards)) {
-  test(`a keyboard that ${name} hides neither a number field nor the buttons that submit it`, async ({ page }) => {
+/** What must stay in view, by the end of the test's title. */
+const checks: Record<string, (page: Page, openKeyboard: () => Promise<void>) => Promise<void>> = {
+  'hides neither a number field nor the buttons that submit it': async (page, openKeyboard) => {
     await startSingleItemCheck(page, bank, longestNumericItem);
     await page.getByRole('textbox').fill('7');
-    await openKeyboard(page);
+    await openKeyboard();
     await expectAboveKeyboard(buttonNamed(page, 'Think so'));
     await expectAboveKeyboard(page.getByRole('textbox'));
-  });
-
-  test(`a keyboard that ${name} leaves the line that’s being typed above the footer`, async ({ page }) => {
+  },
+  'leaves the line that’s being typed above the footer': async (page, openKeyboard) => {
     await open(page, 'concepts/latency/explain/');
     const field = page.getByRole('textbox');
     await field.tap();
-    await openKeyboard(page);
+    await openKeyboard();
     for (const lineCount of [1, 6, 20]) {
       await page.keyboard.type('\nA'.repeat(lineCount));
       await expectAboveKeyboard(field);
     }
-  });
-
-  test(`a keyboard that ${name} doesn’t hide a card’s Save button`, async ({ page }) => {
+  },
+  'doesn’t hide a card’s Save button': async (page, openKeyboard) => {
     await fillNewCard(page, 'When is a hint handed off?', 'When the replica is back.');
-    await openKeyboard(page);
+    await openKeyboard();
     await expectAboveKeyboard(buttonNamed(page, 'Save'));
-  });
+  },
+};
+
+const cases = Object.entries(keyboards).flatMap(([keyboard, openKeyboard]) =>
+  Object.entries(checks).map(([outcome, check]) => ({ keyboard, openKeyboard, outcome, check })),
+);
+
+// The sample has every check and both keyboards. Reversing favours Safari's, which needs more from the app.
+for (const [{ keyboard, openKeyboard, outcome, check }, details] of tagWalkCases(cases.toReversed(), (testCase) => [
+  testCase.keyboard,
+  testCase.outcome,
+])) {
+  test(`a keyboard that ${keyboard} ${outcome}`, details, ({ page }) => check(page, () => openKeyboard(page)));
 }
-
-test('Enter in a number field moves to the confidence buttons in a check, and submits the answer outside a check', async ({
-  page,
-}) => {
-  await startSingleItemCheck(page, bank, longestNumericItem);
-  await page.getByRole('textbox').press('Enter');
-  await expect(page.getByRole('textbox')).toBeFocused();
-  await page.getByRole('textbox').fill('-7');
-  await page.keyboard.press('Enter');
-  await expectFocusOn(page, /^How sure are you\?/);
-  await buttonNamed(page, 'Guess').click();
-  await buttonNamed(page, 'See results').click();
-  await page.getByRole('link', { name: 'Retry this one' }).click();
-  await page.getByRole('textbox').fill('-7');
-  await page.keyboard.press('Enter');
-  await expectFocusOn(page, /^Not quite\./);
-});
-
-test('Enter in a design review’s system name moves to the first question', async ({ page }) => {
-  await open(page, 'questions/review/');
-  await page.getByLabel('Which system?').fill('Checkout');
-  await page.keyboard.press('Enter');
-  await expect(page.locator('textarea').first()).toBeFocused();
-});

@@ -1,4 +1,4 @@
-/** Playing puzzles on a phone by touch, and with the keyboard alone. The long tests play every puzzle. */
+/** Playing puzzles on a phone by touch. `layout/moves-in-reach.walk.spec.ts` plays every puzzle. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, open, test } from '../support/app-test.ts';
 import {
@@ -17,6 +17,7 @@ import { readPuzzleRound } from '../support/course.ts';
 import { buttonNamed } from '../support/own-cards.ts';
 import { makeCorrectClaim, expectMoves, openPuzzle, openRound, openRoundTool } from '../support/puzzle-player.ts';
 import { buildProvenRoundGame, findSolutionTaps } from '../support/solution-taps.ts';
+import { tagWalkCases } from '../support/walk.ts';
 
 test.use({ viewport: { width: 360, height: 740 } });
 
@@ -82,16 +83,6 @@ test('on a laptop, an envelope carries its button’s number, and pointing at on
   await badge.hover();
   await expect(button).toHaveAttribute('data-pointed', 'true');
   await badge.click();
-  await expect(boardMachine(page, 'C')).toContainText('voted for A');
-});
-
-test('a tap on an envelope with two receivers asks which one it’s for', async ({ page }) => {
-  await openPuzzle(page, 'puzzles/one-vote-each/');
-  await boardAction(page, 'A times out').click();
-  await page.locator('[data-drawn="2"]').click();
-  await dialog(page)
-    .getByRole('button', { name: /reaches C$/ })
-    .click();
   await expect(boardMachine(page, 'C')).toContainText('voted for A');
 });
 
@@ -171,20 +162,13 @@ test('when two messages were sent together, a tap delivers the envelope that it 
   await expect(boardMachine(page, 'C')).not.toContainText('voted for B');
 });
 
-test('a wasted message is a dead end on the stage too', async ({ page }) => {
-  await openPuzzle(page, 'puzzles/all-eight/');
-  for (const label of ['A tells B', 'A tells C', 'B tells C']) await boardAction(page, label).click();
-  await expect(page.locator('[data-lost]')).toContainText('C had already heard the news');
-  await buttonNamed(page, 'Try another way').click();
-  await expectMoves(page, 2);
-});
-
-for (const [width, height] of [
-  [640, 360],
+const smallPhones = [
   [568, 320],
+  [640, 360],
   [320, 568],
-] as const) {
-  test(`at ${width} × ${height}, a dead end’s explanation and buttons are all in view`, async ({ page }) => {
+] as const;
+for (const [[width, height], details] of tagWalkCases(smallPhones, () => ['small phone'])) {
+  test(`at ${width} × ${height}, a dead end’s explanation and buttons are all in view`, details, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openRound(page, 'puzzles/two-primaries/', 1);
     await buttonNamed(page, /accept request.* reaches B\./).click();
@@ -194,17 +178,6 @@ for (const [width, height] of [
     expect(await findBoardLayoutIssues(page)).toEqual([]);
   });
 }
-
-test('the winning board of figure 8 shows each log once, so that none looks empty', async ({ page }) => {
-  await openRound(page, 'puzzles/committed-and-gone/', 2);
-  for (const name of [/^S1 copies .*S2/, /^S1 declares/, /^S3 wins .*S2/, /^S3 appends/, /^S3 copies .*S2/]) {
-    await buttonNamed(page, `Show ${name.source.slice(1, 3)}’s moves`).press('Enter');
-    await page.getByRole('group', { name: 'Possible moves' }).getByRole('button', { name }).first().press('Enter');
-  }
-  await expect(page.getByText(/^last committed entry \(term 1\) is only on S1/)).toBeVisible();
-  await expect(page.locator('[data-marked=broken]').first()).toBeVisible();
-  await expect(page.locator('[data-logs] > li')).toHaveCount(3);
-});
 
 test('screen-reader text stays hidden while a machine is being pressed', async ({ page }) => {
   await open(page, 'puzzles/charged-or-not/');

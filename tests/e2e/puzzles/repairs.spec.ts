@@ -1,9 +1,7 @@
-/** A puzzle's final "Fix" round, and a dead end, on a phone. */
+/** A puzzle's final "Fix" round, on a phone. */
 import type { Page } from '@playwright/test';
 import { expect, open } from '../support/app-test.ts';
 import { brokenFacts } from '../support/board.ts';
-import { readPuzzleRound } from '../support/course.ts';
-import { makeCorrectClaim, openRound } from '../support/puzzle-player.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
 import { buttonNamed } from '../support/own-cards.ts';
 
@@ -32,50 +30,6 @@ test('a learner sees one fix broken, finds one that works, and is led on to the 
     .getByText(/^Your device checked all .* and the failure isn’t among them\.$/)
     .waitFor();
   await expect(page.locator('a[data-primary]')).toHaveAttribute('href', /\/(learn|review)\//);
-});
-
-// `dear` and `cheap` match the switches that make up the obvious, expensive fix and the cheapest one.
-for (const { puzzle, dear, cheap } of [
-  { puzzle: 'reading-the-past', dear: [/R = 3/, /W = 3/, /replicas first/], cheap: [/W = 3/, /replicas first/] },
-  { puzzle: 'the-stand-in', dear: [/^Reads wait/], cheap: [/^Writes wait/, /^E stands in/] },
-  { puzzle: 'acknowledged-and-lost', dear: [/all three/], cheap: [/two of three/, /its own rack/] },
-]) {
-  test(`the obvious fix for ${puzzle} works, and leads on to a cheaper one`, async ({ page }) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await openRoundByName(page, puzzle, 'Fix');
-    await buttonNamed(page, 'Watch it fail without a fix').tap();
-    await expect(brokenFacts(page).first()).toBeVisible();
-    await buttonNamed(page, 'Change your fix').tap();
-    for (const name of dear) await page.getByRole('switch', { name }).check();
-    await buttonNamed(page, 'Test my fix').tap();
-    await expect(page.getByText(/but a cheaper fix also works/)).toBeInViewport();
-    await buttonNamed(page, 'Find a cheaper fix').tap();
-    for (const name of dear) await page.getByRole('switch', { name }).uncheck();
-    for (const name of cheap) await page.getByRole('switch', { name }).check();
-    await buttonNamed(page, 'Test my fix').tap();
-    await expect(page.getByText(/^It costs 3, and nothing cheaper works/)).toBeInViewport();
-  });
-}
-
-test('in the Fix round, which has a second writer, the attack shows the version numbers that the other rounds hide', async ({
-  page,
-}) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openRoundByName(page, 'reading-the-past', 'Fix');
-  await page.getByRole('switch', { name: /W = 3/ }).check();
-  await buttonNamed(page, 'Test my fix').tap();
-  await expect(page.locator('[data-timeline] text', { hasText: 'version' }).first()).toBeVisible();
-});
-
-test('the last round of the gossip puzzle can be played to its end, and then claimed to be impossible', async ({
-  page,
-}) => {
-  await openRound(page, 'puzzles/all-eight/', 1);
-  for (const move of ['A tells B', 'A tells C', 'B tells D']) {
-    await page.getByRole('group', { name: 'Possible moves' }).getByRole('button', { name: move }).press('Enter');
-  }
-  await makeCorrectClaim(page, readPuzzleRound('all-eight', 'two-rounds'));
-  await expect(page.getByRole('heading', { name: 'Correct: it’s impossible' })).toBeFocused();
 });
 
 test('the hint above the history only says what a crash erased once that has scrolled off the top', async ({

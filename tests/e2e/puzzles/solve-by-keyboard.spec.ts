@@ -1,6 +1,6 @@
 /**
  * Plays puzzles offline using only the keyboard. Each round is won either with the moves' buttons or by claiming that
- * it's impossible. `moves-in-reach.spec.ts` plays all the puzzles by touch.
+ * it's impossible. `layout/moves-in-reach.walk.spec.ts` plays all the puzzles by touch.
  */
 import type { Locator, Page } from '@playwright/test';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';

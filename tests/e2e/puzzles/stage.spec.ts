@@ -1,23 +1,15 @@
 /** The board with large text, on short screens and with a screen reader, in a puzzle and in a lesson. */
 import { expectMoves, openPuzzle, startRound } from '../support/puzzle-player.ts';
-import type { Locator, Page } from '@playwright/test';
-import type { Step } from '#content/lessons/step.ts';
+import type { Page } from '@playwright/test';
 import { expect, open } from '../support/app-test.ts';
-import {
-  boardAction,
-  findBoardLayoutIssues,
-  measureTapTarget,
-  measureFactsTable,
-  moveNamed,
-  revealMove,
-} from '../support/board.ts';
+import { boardAction, findBoardLayoutIssues, measureTapTarget, measureFactsTable } from '../support/board.ts';
 import { expectAnnounced } from '#tests/e2e/support/announcements.ts';
 import { waitForLayout } from '../support/frames.ts';
 import { pressWithKeyboard, tabTo } from '../support/keyboard.ts';
 import { openStep } from '../support/open-step.ts';
-import { stepVerdict } from '../support/steps.ts';
 import { test } from '#tests/e2e/support/shared-tab-test.ts';
 import { buttonNamed } from '../support/own-cards.ts';
+import { tagWalkCases } from '../support/walk.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' });
 
@@ -46,48 +38,51 @@ test('the table of facts stays in place from move to move, and its text grows wi
   await expect.poll(() => findBoardLayoutIssues(page)).toEqual([]);
 });
 
-for (const viewport of [
+// The long suite runs this test in portrait, and the next one in landscape.
+const smallestPhones = [
   { width: 320, height: 568 },
   { width: 568, height: 320 },
-]) {
-  test(`at ${viewport.width} px with the largest text, a puzzle opens on its goal and scrolls only as a whole`, async ({
-    page,
-  }) => {
-    await page.setViewportSize(viewport);
-    await open(page, 'puzzles/reading-the-past/');
-    // Wait for the log first, because applying its settings would reset the text size.
-    await page.locator('[data-board]').waitFor();
-    await setLargestText(page);
-    await waitForLayout(page);
-    await buttonNamed(page, 'Start').waitFor();
-    expect((await measureTapTarget(page.locator('[data-goal] > p'))).isInView).toBe(true);
-    for (const element of [page.locator('[data-board]'), page.getByRole('note', { name: 'Situation' })]) {
-      expect(await element.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBeLessThan(2);
-    }
-    await startRound(page);
-    await boardAction(page, /writes/i).click();
-    await expect.poll(() => findBoardLayoutIssues(page)).toEqual([]);
-  });
+];
+for (const [viewport, details] of tagWalkCases(smallestPhones, () => ['phone'])) {
+  test(
+    `at ${viewport.width} px with the largest text, a puzzle opens on its goal and scrolls only as a whole`,
+    details,
+    async ({ page }) => {
+      await page.setViewportSize(viewport);
+      await open(page, 'puzzles/reading-the-past/');
+      // Wait for the log first, because applying its settings would reset the text size.
+      await page.locator('[data-board]').waitFor();
+      await setLargestText(page);
+      await waitForLayout(page);
+      await buttonNamed(page, 'Start').waitFor();
+      expect((await measureTapTarget(page.locator('[data-goal] > p'))).isInView).toBe(true);
+      for (const element of [page.locator('[data-board]'), page.getByRole('note', { name: 'Situation' })]) {
+        expect(await element.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBeLessThan(2);
+      }
+      await startRound(page);
+      await boardAction(page, /writes/i).click();
+      await expect.poll(() => findBoardLayoutIssues(page)).toEqual([]);
+    },
+  );
 }
 
-for (const [width, height] of [
-  [360, 740],
-  [320, 568],
-  [568, 320],
-] as const) {
-  test(`at ${width} px with the largest text, the servers below the goal are in view, and the buttons can be scrolled to`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width, height });
-    await openPuzzle(page, 'puzzles/one-vote-each/');
-    await setLargestText(page);
-    await startRound(page);
-    for (const name of ['A', 'B', 'C']) {
-      const laneName = page.locator('[data-timeline] > :first-child').getByText(name);
-      await expect.poll(async () => (await measureTapTarget(laneName)).isInView).toBe(true);
-    }
-    for (const name of ['Impossible', 'Hint']) await buttonNamed(page, name).click({ trial: true });
-  });
+const phones = [...smallestPhones.toReversed(), { width: 360, height: 740 }];
+for (const [{ width, height }, details] of tagWalkCases(phones, () => ['phone'])) {
+  test(
+    `at ${width} px with the largest text, the servers below the goal are in view, and the buttons can be scrolled to`,
+    details,
+    async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      await openPuzzle(page, 'puzzles/one-vote-each/');
+      await setLargestText(page);
+      await startRound(page);
+      for (const name of ['A', 'B', 'C']) {
+        const laneName = page.locator('[data-timeline] > :first-child').getByText(name);
+        await expect.poll(async () => (await measureTapTarget(laneName)).isInView).toBe(true);
+      }
+      for (const name of ['Impossible', 'Hint']) await buttonNamed(page, name).click({ trial: true });
+    },
+  );
 }
 
 test('with the largest text, four facts about one machine leave space for the timeline', async ({ page }) => {
@@ -133,26 +128,4 @@ test('a move suggested by a hint gets the focus, by touch and by keyboard', asyn
   await expectAnnounced(page, `A good next move: ${await focusedMove.evaluate(({ dataset }) => dataset['sentence'])}.`);
   await page.keyboard.press('Enter');
   await expectMoves(page, 1);
-});
-
-test('a lesson announces what each move did and which move is selected next, and never tells a screen reader user to tap', async ({
-  page,
-}) => {
-  const getSolution = ({ ask }: Step) => (ask?.kind === 'move' ? (ask.solution ?? []) : []);
-  const solution = getSolution(await openStep(page, (step) => getSolution(step).length > 1));
-  expect(await page.locator('[data-step]').ariaSnapshot()).not.toMatch(/\btap\b/i);
-  const status = page.locator('[role=status][aria-live]');
-  for (const [index, { sentence }] of solution.entries()) {
-    const previousAnnouncement = (await status.textContent()) ?? '';
-    const press = (button: Locator): Promise<void> => pressWithKeyboard(page, button);
-    await press(await revealMove(page, moveNamed(sentence), press));
-    await expect(status).not.toHaveText(previousAnnouncement);
-    if (index === solution.length - 1) break;
-    const selectedMove = await moveList(page)
-      .locator(':focus')
-      .evaluate(({ dataset }) => dataset['sentence']);
-    await expectAnnounced(page, `. Now selected: ${selectedMove}.`);
-  }
-  await expect(stepVerdict(page)).toBeFocused();
-  await expect(status).not.toContainText('Now selected');
 });

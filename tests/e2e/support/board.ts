@@ -17,14 +17,7 @@ export const brokenFacts = (page: Page): Locator => page.locator('[data-timeline
 export const boardAction = (page: Page, label: string | RegExp): Locator =>
   page.locator('[data-kind=action]', { hasText: label });
 
-/** Taps the button labelled `label` in a machine's lane, to apply a fault to that machine. */
-export async function tapMachine(page: Page, name: string, label: string | RegExp): Promise<void> {
-  const machineIndex = await boardMachine(page, name).getAttribute('data-machine');
-  await page.locator(`[data-lane="${machineIndex}"]`, { hasText: label }).click();
-}
-
-export const tapFault = (page: Page, label: string): Promise<void> =>
-  page.locator('[data-fault]', { hasText: label }).click();
+const tapFault = (page: Page, label: string): Promise<void> => page.locator('[data-fault]', { hasText: label }).click();
 
 /**
  * Delivers, drops or duplicates a waiting message on a timeline. It picks the first one whose label contains `text`.

@@ -62,6 +62,13 @@ function preferReducedMotion() {
 /** Advances the fake clock, which runs the animation frames that fall due. */
 const advanceFrames = (ms: number) => act(() => void vi.advanceTimersByTime(ms));
 
+test('the table of logs has no columns for entries that no server has', async () => {
+  await openLab('#protocol=raft&size=3&seed=1&rounds=2&loss=0&copies=0&time=1500');
+  const logs = within(await screen.findByRole('table', { name: 'Logs' }));
+  expect(logs.getAllByRole('columnheader').map(({ textContent }) => textContent)).toEqual(['log', '1', '2']);
+  expect(logs.getAllByRole('cell')).toHaveLength(6);
+});
+
 test('without a link, the lab shows a running cluster, and the learner can start their own run', async () => {
   vi.useFakeTimers({ toFake: ['requestAnimationFrame', 'cancelAnimationFrame', 'performance'] });
   await openLab('');

@@ -4,10 +4,11 @@ import { moduleScreen } from '#view/screens/module/module-screen.tsx';
 import { PrintOnly } from '#view/features/print/print-only.tsx';
 import { lessonScreen } from '#view/screens/lesson/lesson-screen.tsx';
 import { progressScreen } from '#view/screens/progress/progress-screen.tsx';
+import { questionsScreen } from '#view/screens/questions/questions-screen.tsx';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
+import { createPinnedContent } from '#tests/support/pinned-course.ts';
 import { appendTestEvents } from '#tests/support/studying.ts';
 import { outageScreen } from '#view/screens/outages/outage-screen.tsx';
-import { createPinnedContent } from '#tests/support/pinned-course.ts';
 
 /** Waits for the print view's code to load. */
 const waitForPrintView = () => act(async () => {});
@@ -68,6 +69,19 @@ test('printed paragraphs have no IDs, because the paragraphs on the screen alrea
   await renderScreen(lessonScreen, { module: '9.1', section: 'two-harbours' }, fakeServices());
   await printScreen();
   expect(queryPrintView()?.querySelector('#two-are-enough, #long-way, #depths')).toBeNull();
+});
+
+test('a printed section mentions a recorded run but omits its commands, which need the warning on the run’s own page', async () => {
+  await renderScreen(lessonScreen, { module: '5.2', section: 'operating-etcd' }, fakeServices(createPinnedContent()));
+  await printScreen();
+  expect(queryPrintView()?.textContent).toContain('Seen on etcd');
+  expect(queryPrintView()?.textContent).not.toMatch(/etcdctl (compact|defrag)|kill -/);
+});
+
+test('the table of questions prints with space for the answers', async () => {
+  await renderScreen(questionsScreen, {}, fakeServices());
+  await printScreen();
+  expect(queryPrintView()?.textContent).toMatch(/Answer(.+\?){6}/);
 });
 
 test('a printed module has its own page, and then every section', async () => {

@@ -55,6 +55,18 @@ test('Undo reverts a move without counting a miss, and announces it to screen re
   await expect.poll(() => readLogLines(services)).toContain(`step:${BOARD_STEP_ID} true`);
 });
 
+test('a move is announced with the move that’s selected next, and a screen reader is never told to tap', async () => {
+  const getAnnouncement = () => document.querySelector('[role=status][aria-live]')?.textContent;
+  await resumeAt(BOARD_STEP_ID);
+  expect(screen.queryByText(/\btap\b/i, { ignore: '[aria-hidden=true], [aria-hidden=true] *' })).toBeNull();
+  (await screen.findByRole('button', { name: /reaches Shop/ })).focus();
+  await press(/reaches Shop/);
+  await waitFor(() => expect(getAnnouncement()).toMatch(/\. Now selected: .* reaches Customer\./));
+  await press(DROP_BUTTON, /is lost/);
+  await waitForFocusedText(/^Correct\./);
+  await waitFor(() => expect(getAnnouncement()).toMatch(/is lost on its way to the customer\.\s*$/));
+});
+
 test.each(['z', 'u'])('the key %s undoes a move, even a losing one, but not a win', async (key) => {
   const undo = () => fireEvent.keyDown(document.body, { key });
   await resumeAt(BOARD_STEP_ID);

@@ -62,3 +62,11 @@ test('playing an outage to its end marks it as finished in the list, and leads o
   await renderScreen(outagesScreen, {}, services);
   expect((await screen.findByRole('link', { name: /✓ finished/ })).getAttribute('href')).toBe('/outages/gitlab-2017/');
 });
+
+test('the options don’t repeat the question in their label', async () => {
+  await openOutage();
+  await press(/^(Look around|Next)$/);
+  expect(document.querySelector('[data-option]')?.closest('[role=group]')).toBe(
+    screen.getByRole('group', { name: 'Your answer' }),
+  );
+});

@@ -1,4 +1,4 @@
-import { cleanup, screen, waitFor } from '@testing-library/preact';
+import { act, cleanup, fireEvent, screen, waitFor } from '@testing-library/preact';
 import type { Window as HappyWindow } from 'happy-dom';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { ProvenPuzzle, ProvenRound } from '#content/compiled.ts';
@@ -20,6 +20,7 @@ beforeEach(() => {
 });
 afterEach(() => {
   cleanup();
+  vi.useRealTimers();
   device.prefersReducedMotion = 'no-preference';
 });
 
@@ -141,4 +142,30 @@ test('an optional round can be skipped, and a round that has been replaced isnâ€
   await press('Story');
   await screen.findByRole('button', { name: 'Round 3' });
   expect(screen.queryByRole('button', { name: 'Extra round' })).toBeNull();
+});
+
+test('Escape backs out of the example attempt, and then out of the claim', async () => {
+  await renderPuzzle(withKeyRound);
+  await press('Impossible', 'Watch the attempt');
+  await screen.findByRole('group', { name: 'Moves in this attempt' });
+  for (const focusedText of [/^The customer has heard back/, /^Impossible$/]) {
+    fireEvent.keyDown(document.activeElement!, { key: 'Escape' });
+    await waitFor(() => expect(getFocusedText()).toMatch(focusedText));
+  }
+});
+
+test('the first claim plays the example attempt before asking for the rule, while a later claim asks immediately', async () => {
+  device.prefersReducedMotion = 'no-preference';
+  await renderPuzzle(withKeyRound);
+  const claimButton = await screen.findByRole('button', { name: 'Impossible' });
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  await act(() => claimButton.click());
+  expect(document.activeElement).toBe(screen.getByRole('group', { name: /^Example attempt/ }));
+  while (screen.queryByRole('button', { name: 'Go to the question' })) {
+    expect(vi.getTimerCount()).toBeGreaterThan(0);
+    await act(() => void vi.advanceTimersToNextTimer());
+  }
+  expect(getFocusedText()).toMatch(/^The customer has heard back/);
+  await press('Keep trying', 'Impossible');
+  expect(screen.getByRole('button', { name: 'Watch the attempt' })).toBeTruthy();
 });

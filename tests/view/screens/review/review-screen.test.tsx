@@ -7,6 +7,7 @@ import { isDismissed } from '#device/services/browser/dismissals.ts';
 import { readSettings } from '#device/services/study/read-settings.ts';
 import { formatHour } from '#view/features/reminder/reminder-hour.ts';
 import { reviewScreen } from '#view/screens/review/review-screen.tsx';
+import { shortcutsEnabled } from '#view/ui/controls/shortcuts-enabled.ts';
 import type { CourseFixture } from '#tests/authoring/fixture.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
@@ -243,6 +244,24 @@ test('Space shows the answer and then grades it Good, the digits grade it, and U
   await screen.findByText('1 of 5');
   expect(document.activeElement?.textContent).toBe(`Question of ${firstCard}?`);
   expect(await readEventKinds()).toEqual(['sectionRead', 'cardGraded', 'cardGraded', 'gradeUndone', 'gradeUndone']);
+});
+
+test('if shortcuts are switched off, no key shows, grades or undoes a card, and no key is shown', async ({
+  onTestFinished,
+}) => {
+  shortcutsEnabled.value = false;
+  onTestFinished(() => void (shortcutsEnabled.value = true));
+  await setUpLearner();
+  await renderReview();
+  await findCard();
+  await revealAndGrade(/^Good/);
+  await screen.findByText('2 of 5');
+  pressKey(' ');
+  clickButton('Show answer');
+  await waitAndReadAnswer();
+  for (const key of ['3', 'u']) pressKey(key);
+  expect(screen.getByText('2 of 5')).toBeTruthy();
+  expect(document.querySelector('main kbd')).toBeNull();
 });
 
 test('a double tap on "Show answer", or Space pressed twice, grades nothing', async () => {

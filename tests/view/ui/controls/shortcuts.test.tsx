@@ -90,6 +90,26 @@ test('a clicked button handles Enter itself again once a screen reader presses i
   expect(handlesEnterAfter(0, button)).toBe(true);
 });
 
+test('a clicked button still leaves Space to the shortcuts after the learner has used its dialog', () => {
+  onTestFinished(trackClickedButton());
+  render(
+    <div data-frame>
+      <ShortcutPage />
+      <dialog>
+        <button type="button">Save</button>
+      </dialog>
+    </div>,
+  );
+  const [opener, saveButton] = [screen.getByText('Press'), screen.getByText('Save')];
+  for (const button of [opener, saveButton]) {
+    fireEvent.mouseDown(button, { detail: 1 });
+    button.focus();
+  }
+  opener.focus();
+  pressKey(opener, ' ');
+  expect(handledKeys).toEqual(['space']);
+});
+
 test('Enter doesn’t submit a field while it’s confirming IME composition, or while it’s held down', () => {
   render(<input {...enterKeyProps('go', () => handledKeys.push('submit'))} />);
   // Key code 229 also means that an IME is handling the key. Only the last event, a plain Enter, submits.

@@ -35,6 +35,12 @@ test('a new learner sees the six questions, each with a reason and a common mist
   expect(screen.getAllByRole('group', { name: 'It will pass.', hidden: true })).toHaveLength(6);
 });
 
+test('Enter in the system’s name moves to the first question', async () => {
+  await renderDesignReview();
+  fireEvent.keyDown(await findSystemField(), { key: 'Enter' });
+  expect(document.activeElement).toBe(document.querySelector('textarea'));
+});
+
 test('a question only has a collapsible section for traps or examples if it has any', async () => {
   const content = fixtureContent(({ questions }) => {
     for (const question of questions) {

@@ -200,6 +200,9 @@ test('no answer is shown before the guess, and guessing reveals the verdict', as
   history.replaceState(null, '');
   await renderDesign('retry');
   expect(document.querySelector('[data-verdict], [data-found]')).toBeNull();
+  // The options don't repeat the question in their label.
+  expect(screen.getByRole('group', { name: 'Your answer' }).textContent).toContain('Two faults');
+  expect(screen.queryByRole('group', { name: /How many faults/ })).toBeNull();
   await press('Two faults');
   expect(document.activeElement?.textContent).toMatch(/^One lost message .* twice/);
   expect(getAnnouncement()).toMatch(/Wrong: You guessed two faults.*one fault/);

@@ -1,5 +1,5 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Item } from '#content/questions/item.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { checkScreen } from '#view/screens/attempt/check/check-screen.tsx';
@@ -621,4 +621,35 @@ test('text that isn’t a number can’t be submitted, and the screen says so', 
   fireEvent.input(screen.getByRole('textbox'), { target: { value: 'four' } });
   expect(screen.getByText('Enter a number.')).toBeTruthy();
   expect(getButton(/Sure/).getAttribute('aria-disabled')).toBe('true');
+});
+
+const typeNumber = (value: string) => fireEvent.input(screen.getByRole('textbox'), { target: { value } });
+
+test('a German browser reads 2.000 as two thousand, and the field says so before the answer is marked', async () => {
+  const languageSpy = vi.spyOn(navigator, 'language', 'get').mockReturnValue('de-DE');
+  onTestFinished(() => languageSpy.mockRestore());
+  await openCheck(buildContentOfKind('numeric'));
+  await startCheck();
+  typeNumber('2.000');
+  expect(screen.getByRole('textbox', { description: /Read as 2000\./ })).toBeTruthy();
+  clickButton(/Think so/);
+  expect(document.querySelector('[data-option][data-right=false]')?.textContent).toContain('2,000');
+});
+
+test('Enter in a number field moves to the confidence buttons in a check, and submits a retried answer', async () => {
+  const enterNumber = (value: string): string | undefined => {
+    screen.getByRole('textbox').focus();
+    typeNumber(value);
+    pressKey('Enter');
+    return document.activeElement?.textContent;
+  };
+  await openCheck(buildContentOfKind('numeric'));
+  await startCheck();
+  enterNumber('');
+  expect(document.activeElement).toBe(screen.getByRole('textbox'));
+  expect(enterNumber('-7')).toMatch(/^How sure are you\?/);
+  await press(/Guess/, 'See results');
+  await screen.findByRole('link', { name: 'Retry this one' });
+  followHashLink('Retry this one');
+  expect(enterNumber('-7')).toMatch(/^Not quite\./);
 });

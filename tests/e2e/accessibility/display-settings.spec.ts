@@ -1,7 +1,4 @@
-/**
- * The text size and theme settings. `tests/e2e/accessibility/accessibility.walk.spec.ts` checks every screen with a screen reader
- * and with large text.
- */
+/** The text size and theme settings. `screens.spec.ts` checks every screen in both themes and with large text. */
 import { expect, open, test } from '../support/app-test.ts';
 import { readStoredRow } from '#tests/e2e/support/database.ts';
 

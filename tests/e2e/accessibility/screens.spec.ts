@@ -1,6 +1,6 @@
 /** Checks every screen, in every important state, for learners who use a screen reader or large text. */
 import type { Browser, Page } from '@playwright/test';
-import { matchRoute } from '#app/routes.ts';
+import { assert } from '#base/assert.ts';
 import { hashText } from '#base/random.ts';
 import type { ServedSite } from '#build/hosting/serve.mjs';
 import { backupScenes } from '#tools/screenshots/backup-scenes.ts';
@@ -53,11 +53,14 @@ const scenes = [
   ...syncScenes,
 ].filter(({ name }) => name !== 'new-version');
 
-/** Returns the scene's route. Scenes with the same route show the same screen in different states. */
-const getSceneRoute = ({ path }: ScreenshotScene): string =>
-  matchRoute(`/${path.replace(/[?#].*/, '')}`)?.route.path ?? 'no page';
+/** The long suite only checks these main screens. */
+const SAMPLED_SCENES = ['today', 'learn', 'step-missed', 'review-back', 'you'];
+assert(
+  SAMPLED_SCENES.every((name) => scenes.some((scene) => scene.name === name)),
+  'every sampled scene exists',
+);
 
-for (const [scene, details] of tagWalkCases(scenes, (candidate) => [getSceneRoute(candidate)])) {
+for (const [scene, details] of tagWalkCases(scenes, ({ name }) => (SAMPLED_SCENES.includes(name) ? [name] : []))) {
   test(
     `axe finds no violations in ${scene.name}, and it doesn’t scroll horizontally`,
     details,
