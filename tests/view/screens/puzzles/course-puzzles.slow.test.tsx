@@ -81,6 +81,15 @@ test('a wasted message is a dead end on the stage too', async () => {
   expect(await screen.findByText('2 moves')).toBeTruthy();
 });
 
+test('a round that has been played until no move is left can still be claimed to be impossible', async () => {
+  await openPuzzle('all-eight', /^Round 2/);
+  await screen.findByText(/^Round 2|^2 of/, { selector: 'small, small span' });
+  await press(/A tells B/, /A tells C/, /B tells D/, 'Impossible');
+  fireEvent.click(screen.getByRole('button', { name: 'A sender reaches one peer per round' }));
+  const heading = await screen.findByRole('heading', { name: 'Correct: it’s impossible' });
+  await waitFor(() => expect(document.activeElement).toBe(heading));
+});
+
 test('the winning board of figure 8 shows each log once, so that none looks empty', async () => {
   await openPuzzle('committed-and-gone', /^Round 3/);
   await screen.findByText(/^Round 3|^3 of/, { selector: 'small, small span' });
