@@ -9,7 +9,7 @@ import { repositoryRoot } from './built-site.ts';
 
 /** The release that learners' devices run until they update. The benchmarks use it as their baseline. */
 export const LAST_RELEASE = 'eb527198';
-/** The `update` benchmark installs the last release over this one. */
+/** The `start-after-update` benchmark installs the last release over this one. */
 export const RELEASE_BEFORE_LAST = '09e7db29';
 
 /** Returns the full hash, or `undefined` if the commit is missing (as in a shallow clone) or there's no repository. */

@@ -2,7 +2,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import type { BenchContext, Benchmark } from '#tools/bench/bench-run.ts';
 import { runBenchmarks } from '#tools/bench/run-benchmarks.ts';
 
-const bench: BenchContext = { root: '', tempFolder: '', effort: { loads: 1, grades: 1, runs: 1, scale: 1 } };
+const bench: BenchContext = { root: '', tempFolder: '', effort: { turns: 1, scale: 1 } };
 const buildResult = (what: string) => ({ what, measured: '1 ms', budget: '' });
 
 afterEach(() => vi.useRealTimers());

@@ -1,4 +1,4 @@
-import { type Browser, chromium, type LaunchOptions } from '@playwright/test';
+import type { LaunchOptions } from '@playwright/test';
 import { serve } from '#build/hosting/serve.mjs';
 import { browserArguments } from '#tests/support/browser.ts';
 import { ensureHeadlessChromium } from '#tests/support/chromium.ts';
@@ -12,10 +12,11 @@ export interface BenchContext {
   readonly tempFolder: string;
   readonly effort: BenchEffort;
   /**
-   * The commits to compare against, or an empty list for no comparison. If absent, each benchmark uses its default
-   * commit.
+   * The commits to compare against, or an empty list for no comparison. It defaults to the last release.
    */
   readonly baselineCommits?: readonly string[] | undefined;
+  /** The visits that the screens' benchmarks are limited to (see `screen-visits.ts`). */
+  readonly visitNames?: readonly string[] | undefined;
 }
 
 /**
@@ -45,19 +46,5 @@ export async function withServedFolder<Value>(
     return await callback(url);
   } finally {
     await close();
-  }
-}
-
-/** Serves a folder and keeps a browser open until `measure` has yielded its last result. */
-export async function* measureInChromium(
-  folder: string,
-  measure: (browser: Browser, url: string) => AsyncIterable<BenchResult>,
-): AsyncIterable<BenchResult> {
-  const browser = await chromium.launch(await getBenchLaunchOptions());
-  const { url, close } = await serve({ root: folder });
-  try {
-    yield* measure(browser, url);
-  } finally {
-    await Promise.all([browser.close(), close()]);
   }
 }

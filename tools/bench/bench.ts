@@ -6,6 +6,7 @@
  * - `--short` also uses small inputs, and only shows that every benchmark works.
  * - `--against <commit>` names a commit to compare against, and can be repeated.
  * - `--alone` only measures this version.
+ * - `--only <name>` selects a visit of `screen-opening` or `activity-taps`, and can be repeated.
  * - Any other arguments select benchmarks by name.
  */
 import { mkdirSync } from 'node:fs';
@@ -20,13 +21,10 @@ import { allBenchmarks } from './benchmarks.ts';
 import { runBenchmarks } from './run-benchmarks.ts';
 import { parseArguments } from '#authoring/commands/parse-arguments.ts';
 
-/**
- * Each load is one turn of a comparison (see `turns.ts`). With 13 turns, a build has differed from itself by 7%, so
- * detecting a 10% difference takes about twice as many.
- */
-const fullEffort: BenchEffort = { loads: 25, grades: 30, runs: 3, scale: 1 };
-const quickEffort: BenchEffort = { loads: 1, grades: 10, runs: 1, scale: 1 };
-const shortEffort: BenchEffort = { loads: 1, grades: 3, runs: 1, scale: 0.02 };
+/** With 13 turns, a build has differed from itself by 7%, so detecting a 10% difference takes about twice as many. */
+const fullEffort: BenchEffort = { turns: 25, scale: 1 };
+const quickEffort: BenchEffort = { turns: 1, scale: 1 };
+const shortEffort: BenchEffort = { turns: 1, scale: 0.02 };
 
 async function main(root: string): Promise<number> {
   const { values, positionals: names } = parseArguments({
@@ -35,6 +33,7 @@ async function main(root: string): Promise<number> {
       short: { type: 'boolean' },
       against: { type: 'string', multiple: true },
       alone: { type: 'boolean' },
+      only: { type: 'string', multiple: true },
     },
     allowPositionals: true,
   });
@@ -64,18 +63,18 @@ async function main(root: string): Promise<number> {
   const processor = `${cpus().length} × ${cpus()[0]?.model ?? 'unknown processor'}`;
   const browser = basename((await getBenchLaunchOptions()).executablePath ?? '');
   console.log(`${processor}, Node ${process.version}, ${browser}, load ${formatLoadAverage()}`);
-  if (effort.scale < 1) console.log('This short run only shows that the parts work. Its figures mean little.');
+  if (effort.scale < 1) console.log('This short run only shows that the benchmarks work. Its figures mean little.');
   else console.log('A time is a median. A ratio is the median of the turns, with the range of their middle half.');
   console.log(`\n${formatBenchResult({ what: 'what', measured: 'measured', budget: 'budget' })}`);
 
   const failedNames = await runBenchmarks(
     selectedBenchmarks,
-    { root, tempFolder, effort, baselineCommits },
+    { root, tempFolder, effort, baselineCommits, visitNames: values.only },
     console.log,
   );
   await removeProfiles(tempFolder);
   console.log(
-    `\n${selectedBenchmarks.length - failedNames.length} of ${selectedBenchmarks.length} parts ran, load ${formatLoadAverage()}`,
+    `\n${selectedBenchmarks.length - failedNames.length} of ${selectedBenchmarks.length} benchmarks ran, load ${formatLoadAverage()}`,
   );
   if (failedNames.length === 0) return 0;
   console.log(`Failed: ${failedNames.join(', ')}`);

@@ -1,50 +1,29 @@
+import { benchActivityTaps } from './activity-taps.bench.ts';
+import { benchBackupRestore } from './backup-restore.bench.ts';
 import type { Benchmark } from './bench-run.ts';
-import { benchBytes } from './bytes.bench.ts';
 import { benchDays } from './days.bench.ts';
-import { benchDesign } from './design.bench.ts';
-import { benchImport, benchPackages, benchRestore } from './files.bench.ts';
-import { benchGrading } from './grading.bench.ts';
-import { benchLearners } from './learners.bench.ts';
-import { benchOwnCards } from './own-cards.bench.ts';
-import { benchPages } from './pages.bench.ts';
-import { benchPractice } from './practice.bench.ts';
-import { benchProofs } from './proofs.bench.ts';
-import { benchQueue } from './queue.bench.ts';
-import { benchLongLog, benchRelaunch } from './relaunch.bench.ts';
-import { benchReplay } from './replay.bench.ts';
-import { benchSearch } from './search.bench.ts';
-import { benchShapes } from './shapes.bench.ts';
-import { benchSimulator } from './simulator.bench.ts';
-import { benchSize } from './size.bench.ts';
-import { benchSync } from './sync.bench.ts';
-import { benchBoard } from './table.bench.ts';
-import { benchTaps } from './taps.bench.ts';
-import { benchUpdate } from './update.bench.ts';
+import { benchDesignVerdict } from './design-verdict.bench.ts';
+import { benchDownloadSize } from './download-size.bench.ts';
+import { benchFirstSync } from './first-sync.bench.ts';
+import { benchFirstVisit } from './first-visit.bench.ts';
+import { benchImportExport } from './import-export.bench.ts';
+import { benchInstalledStart } from './installed-start.bench.ts';
+import { benchScreenOpening } from './screen-opening.bench.ts';
+import { benchSearchRanking } from './search-ranking.bench.ts';
+import { benchStartAfterUpdate } from './start-after-update.bench.ts';
 
-/** All the benchmarks by name, in the order they run. */
+/** All the benchmarks by name, in the order they run. `docs/measurements.md` describes each one. */
 export const allBenchmarks: Readonly<Record<string, Benchmark>> = {
-  bytes: benchBytes,
-  pages: benchPages,
-  relaunch: benchRelaunch,
-  'long-log': benchLongLog,
-  practice: benchPractice,
-  update: benchUpdate,
-  grading: benchGrading,
-  table: benchBoard,
-  taps: benchTaps,
-  size: benchSize,
-  queue: benchQueue,
-  cards: benchOwnCards,
-  import: benchImport,
-  packages: benchPackages,
-  shapes: benchShapes,
-  learners: benchLearners,
+  'first-visit': benchFirstVisit,
+  'installed-start': benchInstalledStart,
+  'start-after-update': benchStartAfterUpdate,
+  'screen-opening': benchScreenOpening,
+  'activity-taps': benchActivityTaps,
+  'import-export': benchImportExport,
+  'backup-restore': benchBackupRestore,
+  'first-sync': benchFirstSync,
+  'design-verdict': benchDesignVerdict,
+  'download-size': benchDownloadSize,
   days: benchDays,
-  simulator: benchSimulator,
-  replay: benchReplay,
-  browser: benchRestore,
-  sync: benchSync,
-  design: benchDesign,
-  search: benchSearch,
-  proofs: benchProofs,
+  'search-ranking': benchSearchRanking,
 };

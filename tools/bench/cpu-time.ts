@@ -1,10 +1,12 @@
 import type { Page } from '@playwright/test';
+import { CPU_SLOWDOWN_FACTOR } from './throttle.ts';
 
 /**
- * Returns the CPU time in ms that all of Chromium's processes use during `work`. We use CPU time because DevTools can't
- * throttle a worker or the process that writes to disk, and because other programs on the machine barely affect it.
+ * Returns the CPU time in ms that all of Chromium's processes use during `work`, scaled to a phone's speed. We use CPU
+ * time because DevTools can't throttle a worker or the process that writes to disk, and because other programs on the
+ * machine barely affect it.
  */
-export async function measureCpuMs(page: Page, work: () => Promise<unknown>): Promise<number> {
+export async function measurePhoneCpuMs(page: Page, work: () => Promise<unknown>): Promise<number> {
   const devTools = await page.context().browser()?.newBrowserCDPSession();
   if (devTools === undefined) throw new Error('the page has no browser');
   const readTotalCpuMs = async (): Promise<number> => {
@@ -13,5 +15,5 @@ export async function measureCpuMs(page: Page, work: () => Promise<unknown>): Pr
   };
   const startMs = await readTotalCpuMs();
   await work();
-  return (await readTotalCpuMs()) - startMs;
+  return CPU_SLOWDOWN_FACTOR * ((await readTotalCpuMs()) - startMs);
 }

@@ -1,14 +1,15 @@
 import type { Page } from '@playwright/test';
+import { LAST_RELEASE } from '#tests/support/other-commits.ts';
+import type { BenchResult } from './measure.ts';
+import { throttleCpu } from './throttle.ts';
+import { type BenchSeries, buildComparisonRows } from './turns.ts';
 
 /** All times are in ms since the navigation started. */
 export interface DailyStartTimes {
-  readonly firstPaint: number;
   /** When Today offers the review. */
   readonly today: number;
   /** When the first card is painted and its button works. */
   readonly card: number;
-  /** When the card can be graded, if the learner reveals its answer immediately. */
-  readonly grades: number;
 }
 
 /**
@@ -23,6 +24,22 @@ export async function timeDailyStart(page: Page, baseUrl: string, reactionMs = 0
   return times;
 }
 
+export async function timeOfflineStart(page: Page, url: string, reactionMs = 0): Promise<DailyStartTimes> {
+  await page.context().setOffline(true);
+  await throttleCpu(page);
+  return timeDailyStart(page, url, reactionMs);
+}
+
+export const buildStartRows = (
+  log: string,
+  series: readonly BenchSeries<DailyStartTimes>[],
+): readonly BenchResult[] => [
+  ...buildComparisonRows(`${log}: Today offers the review`, series, ({ today }) => today, { [LAST_RELEASE]: 1 }),
+  ...buildComparisonRows(`${log}: tapping at once, the first card works`, series, ({ card }) => card, {
+    [LAST_RELEASE]: 1,
+  }),
+];
+
 /** Runs in the page, before the app's scripts. Exposes a promise of the times as the global `dailyStart`. */
 function watchDailyStart(reactionMs: number): void {
   const watch = async (): Promise<DailyStartTimes> => {
@@ -35,19 +52,8 @@ function watchDailyStart(reactionMs: number): void {
     if (reactionMs > 0) await new Promise((resolve) => setTimeout(resolve, reactionMs));
     // Look the link up again, because the app may have replaced the one from the first paint by now.
     findReviewLink()?.click();
-    const showAnswerButton = await until(() => findEnabledButton('Show answer'));
-    const card = await painted();
-    showAnswerButton.click();
-    await until(() => findEnabledButton('Good'));
-    const grades = await painted();
-    // The bare baseline page can get here before the browser has reported its first paint.
-    const firstPaint = await new Promise<number>((resolve) => {
-      const observer = new PerformanceObserver((list) => {
-        for (const paint of list.getEntriesByName('first-contentful-paint')) resolve(paint.startTime);
-      });
-      observer.observe({ type: 'paint', buffered: true });
-    });
-    return { firstPaint, today, card, grades };
+    await until(() => findEnabledButton('Show answer'));
+    return { today, card: await painted() };
   };
   Object.assign(globalThis, { dailyStart: watch() });
 }

@@ -10,12 +10,8 @@ export interface BenchResult {
 
 /** How much to measure: a few runs for a first look, and many for figures that will be published. */
 export interface BenchEffort {
-  /** The number of times each page is loaded. It's also the number of turns in most comparisons (see `turns.ts`). */
-  readonly loads: number;
-  /** The number of card grades to time. */
-  readonly grades: number;
-  /** The number of times a computation is repeated. */
-  readonly runs: number;
+  /** How often each version is measured (see `turns.ts`). Slow benchmarks set a lower limit. */
+  readonly turns: number;
   /** The size of large inputs, as a fraction of their full size. It's only below 1 with `--short`. */
   readonly scale: number;
 }

@@ -1,10 +1,6 @@
-import type { Browser, Page } from '@playwright/test';
 import { loadContentFromDisk } from '#build/content/content-from-disk.ts';
 import { systemClock } from '#device/services/browser/clock.ts';
 import { createScriptedLearner } from '#tests/support/scripted-learner.ts';
-import { restoreBackup } from '#tests/support/browser.ts';
-import { phonePageOptions } from './throttle.ts';
-import { addStopwatch } from './stopwatch.ts';
 
 /**
  * Returns the backup of a learner who has read the first module, reviewed on four days, and has many cards due today.
@@ -25,14 +21,4 @@ export async function createReturningLearnerBackup(root: string): Promise<string
     await learner.review('good');
   }
   return learner.backup();
-}
-
-/** Opens a page with a stopwatch in a new browser context, installs the app and restores this backup. */
-export async function openDeviceWithBackup(browser: Browser, url: string, backup: string): Promise<Page> {
-  const page = await browser.newPage({ ...phonePageOptions, baseURL: url });
-  page.setDefaultTimeout(240_000);
-  await addStopwatch(page);
-  await restoreBackup(page, url, backup);
-  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
-  return page;
 }

@@ -1,5 +1,5 @@
 /** Takes timings from inside the page, so that they don't include the latency of the connection to the browser. */
-import type { BrowserContext, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 
 export interface Stopwatch {
   /** Finds an enabled button whose text starts with `name`. */
@@ -8,12 +8,6 @@ export interface Stopwatch {
   readonly until: <Value>(read: () => Value | undefined | null | false) => Promise<Value>;
   /** Waits until the next frame is painted, and resolves with the time in ms since the navigation started. */
   readonly painted: () => Promise<number>;
-  /** Measures the time in ms from calling `act` until a frame shows its effect, which `hasWorked` detects. */
-  readonly timed: (act: () => void, hasWorked: () => unknown) => Promise<number>;
-  /**
-   * Types the text into the search field and deletes it again. Returns the time from each keystroke to the next paint.
-   */
-  readonly timedKeys: (text: string) => Promise<readonly number[]>;
 }
 
 declare global {
@@ -21,17 +15,8 @@ declare global {
   const stopwatch: Stopwatch;
 }
 
-export async function addStopwatch(target: Page | BrowserContext): Promise<void> {
-  await target.addInitScript(installStopwatch);
-}
-
-/** Opens a URL, and returns the time in ms until an element that matches `selector` is painted. */
-export async function timePageLoad(page: Page, url: string, selector: string): Promise<number> {
-  await page.goto(url, { waitUntil: 'commit' });
-  return page.evaluate(
-    (target) => stopwatch.until(() => document.querySelector(target)).then(stopwatch.painted),
-    selector,
-  );
+export async function addStopwatch(page: Page): Promise<void> {
+  await page.addInitScript(installStopwatch);
 }
 
 /** Runs in the page, so it can't refer to anything outside itself. */
@@ -62,23 +47,5 @@ function installStopwatch(): void {
         port2.postMessage(null);
       });
     });
-  const timed: Stopwatch['timed'] = async (act, hasWorked) => {
-    // Let any work left over from the previous tap finish, so that it isn't counted here.
-    await new Promise((resolve) => setTimeout(resolve, 150));
-    const start = performance.now();
-    act();
-    await until(hasWorked);
-    return (await painted()) - start;
-  };
-  const timedKeys: Stopwatch['timedKeys'] = async (text) => {
-    const field = await until(() => document.querySelector<HTMLInputElement>('input[type=search]'));
-    const prefixes = Array.from(text, (_, index) => text.slice(0, index + 1));
-    const times: number[] = [];
-    for (const value of [...prefixes, ...prefixes.toReversed().slice(1), '']) {
-      const press = () => Object.assign(field, { value }).dispatchEvent(new Event('input', { bubbles: true }));
-      times.push(await timed(press, () => true));
-    }
-    return times;
-  };
-  Object.assign(globalThis, { stopwatch: { findEnabledButton, until, painted, timed, timedKeys } satisfies Stopwatch });
+  Object.assign(globalThis, { stopwatch: { findEnabledButton, until, painted } satisfies Stopwatch });
 }

@@ -2,7 +2,6 @@
  * Compares contenders, such as two versions of the app, by measuring them in turns. Each turn measures every contender
  * once, so a change in the machine's speed affects them all equally.
  */
-import { LAST_RELEASE } from '#tests/support/other-commits.ts';
 import { type BenchResult, median, formatBenchMs, quantile } from './measure.ts';
 
 /** One contender's results, with one result per turn. */
@@ -58,23 +57,14 @@ export function buildComparisonRows<Result>(
   ];
 }
 
-/** Builds a row with the median and 95th percentile of the time that a tap or keystroke took to show its effect. */
-export const buildTapRow = (what: string, times: readonly number[], goalMs?: number): BenchResult => ({
-  what: `${what}, 4× CPU, median · p95 of ${times.length}`,
-  measured: `${formatBenchMs(median(times))} · ${formatBenchMs(quantile(times, 0.95))}`,
-  budget: goalMs === undefined ? '' : `≤ ${goalMs} ms`,
-});
+/** The times in ms that one turn has measured, by label. */
+export type LabelledTimes = Readonly<Record<string, number>>;
 
-/**
- * Builds the rows for a tap that should be no slower than in the last release. Each turn times the tap several times.
- */
-export function buildTapComparisonRows<Result>(
-  what: string,
-  series: readonly BenchSeries<Result>[],
-  getTimes: (result: Result) => readonly number[],
-): readonly BenchResult[] {
-  const [, ...ratioRows] = buildComparisonRows(what, series, (result) => median(getTimes(result)), {
-    [LAST_RELEASE]: 1,
-  });
-  return [buildTapRow(what, series[0]?.results.flatMap(getTimes) ?? []), ...ratioRows];
-}
+/** Builds the comparison rows of every label that the first series has. */
+export const buildLabelledRows = (
+  input: string,
+  series: readonly BenchSeries<LabelledTimes>[],
+): readonly BenchResult[] =>
+  Object.keys(series[0]?.results[0] ?? {}).flatMap((label) =>
+    buildComparisonRows(`${input}: ${label}`, series, (times) => times[label] ?? Number.NaN),
+  );

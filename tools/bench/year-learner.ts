@@ -15,7 +15,7 @@ import { DAY_MS } from '#study/scheduling/study-day.ts';
 import { serialiseBackup } from '#device/storage/backup/backup-text.ts';
 import { createReturningLearnerBackup } from './returning-learner.ts';
 
-export const OWN_CARD_COUNT = 1000;
+const OWN_CARD_COUNT = 1000;
 /**
  * The fraction of own cards that have been graded once. It matters because Today reads the schedule of every started
  * card.

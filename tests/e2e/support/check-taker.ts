@@ -64,10 +64,13 @@ async function putInOrder(page: Page, steps: readonly string[], device: InputDev
   }
 }
 
-/** Returns the unanswered items of the check in progress, in order, according to the log. */
-export async function readRemainingItems(page: Page, module: string): Promise<readonly Item[]> {
+/**
+ * Returns the unanswered items of the check in progress, in order, according to the log. `site` is the folder of the
+ * page's build, unless that's this version.
+ */
+export async function readRemainingItems(page: Page, module: string, site?: string): Promise<readonly Item[]> {
   const attempts = (await readStoredRows(page, 'check')).filter((row) => row.module === module && row.result === null);
-  const { items, drills } = readCheckBank(module);
+  const { items, drills } = readCheckBank(module, site);
   return attempts
     .sort((a, b) => b.startedAt - a.startedAt)
     .slice(0, 1)

@@ -1,4 +1,4 @@
-/** A minimal Preact page, which `pages.bench.ts` uses as the baseline for a first visit. */
+/** A minimal Preact page, which `first-visit.bench.ts` uses as the baseline for a first visit. */
 import { render } from 'preact';
 
 const root = document.getElementById('app');

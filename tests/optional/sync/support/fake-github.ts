@@ -20,8 +20,8 @@ export interface FakeGitHub extends StorageServer {
   readonly url: string;
   /** Maps each repository's name to its files, keyed by path. */
   readonly repositories: Map<string, Map<string, Buffer>>;
-  /** Every request so far. `bytes` is the combined size of the request and response bodies. */
-  readonly requests: { readonly method: string; readonly url: string; readonly bytes: number }[];
+  /** Every request so far. */
+  readonly requests: { readonly method: string; readonly url: string }[];
   /** Maps each valid token to its permission. */
   readonly tokens: Map<string, 'read' | 'write'>;
   /** Whether responses include CORS headers. */
@@ -113,11 +113,7 @@ export async function startFakeGitHub(): Promise<FakeGitHub> {
           ? { status: 204 }
           : ((await fake.intercept(request)) ?? handleRequest(fake, request, requestBody));
         const responseBody = reply.body === undefined ? '' : JSON.stringify(reply.body);
-        fake.requests.push({
-          method: request.method ?? '',
-          url: request.url ?? '',
-          bytes: requestBody.length + responseBody.length,
-        });
+        fake.requests.push({ method: request.method ?? '', url: request.url ?? '' });
         const defaultHeaders = { 'content-type': 'application/json', 'cache-control': 'private, max-age=60' };
         response
           .writeHead(reply.status, { ...defaultHeaders, ...(fake.hasCors && corsHeaders), ...reply.headers })

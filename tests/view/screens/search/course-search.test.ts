@@ -90,7 +90,7 @@ test.each(['N+1', 'n + 1'])('“%s” finds only the section that contains it', 
   expect(findSectionPreviews(query)).toEqual([expect.stringContaining('N+1')]),
 );
 
-// The other 30 questions are held out: `npm run bench -- search` reports on them, and nothing is tuned to them.
+// The other 30 questions are held out: the `search-ranking` benchmark reports on them, and nothing is tuned to them.
 test('for nine in ten public questions, a page with the answer is among the top three results', () => {
   const questions = readPublicQuestions('tuning');
   expect(

@@ -1,13 +1,15 @@
 /** Measures a first visit with a slow network and a slow CPU. Both are actually throttled, rather than estimated. */
+import { join } from 'node:path';
 import { type Browser, chromium } from '@playwright/test';
+import preact from '@preact/preset-vite';
+import { build } from 'vite';
 import { serve } from '#build/hosting/serve.mjs';
 import { LAST_RELEASE } from '#tests/support/other-commits.ts';
 import { type BenchContext, getBenchLaunchOptions } from './bench-run.ts';
-import { buildBenchPage } from './build-page.ts';
 import type { BenchResult } from './measure.ts';
 import { phonePageOptions, throttleCpu, throttleNetwork } from './throttle.ts';
 import { addStopwatch } from './stopwatch.ts';
-import { buildComparisonRows, measureInTurns } from './turns.ts';
+import { type BenchSeries, buildComparisonRows, measureInTurns } from './turns.ts';
 import { prepareBenchSites } from './versions.ts';
 
 interface VisitMetrics {
@@ -20,64 +22,57 @@ interface VisitMetrics {
 }
 
 const BASELINE_NAME = 'a bare Preact page';
-const FIRST_SECTION_PATH = 'learn/5.1/two-machines-is-enough/';
+const MAX_OTHER_PAGE_TURNS = 5;
+/** The pages that someone may follow a link to, instead of starting at Today. */
 const otherPages = {
-  review: 'review/',
-  section: 'learn/5.1/slow-or-dead/',
-  'paragraph of an article': 'learn/5.2/operating-etcd/#fsync-decides',
+  'a review': 'review/',
+  'a lesson': 'learn/5.1/slow-or-dead/',
+  'a paragraph of an article': 'learn/5.2/operating-etcd/#fsync-decides',
 };
 
-export async function* benchPages(bench: BenchContext): AsyncIterable<BenchResult> {
-  const { loads, scale } = bench.effort;
-  const folders = [
-    ...prepareBenchSites(bench),
-    { name: BASELINE_NAME, root: await buildBenchPage(bench.root, bench.tempFolder, 'floor') },
-  ];
+export async function* benchFirstVisit(bench: BenchContext): AsyncIterable<BenchResult> {
+  const { turns } = bench.effort;
+  const folders = [...prepareBenchSites(bench), { name: BASELINE_NAME, root: await buildBaselinePage(bench) }];
   const sites = await Promise.all(folders.map(async ({ name, root }) => ({ name, ...(await serve({ root })) })));
   const browser = await chromium.launch(await getBenchLaunchOptions());
   try {
     // A warm-up turn that isn't counted, because the browser is still starting and the servers are compressing their
     // files.
-    if (loads > 1) await measureInTurns(sites, 1, ({ url }) => measureVisit(browser, url));
-    const allSeries = await measureInTurns(sites, loads, ({ url }) => measureVisit(browser, url));
-    const what = 'first visit, slow 4G, 4× CPU';
-    const appSeries = allSeries.filter(({ name }) => name !== BASELINE_NAME);
-    yield* buildComparisonRows(`${what}: largest paint`, allSeries, ({ paintMs }) => paintMs, { [BASELINE_NAME]: 1 });
-    yield* buildComparisonRows(
-      `${what}: the first question can be answered`,
-      appSeries,
-      ({ interactiveMs }) => interactiveMs,
-      { [LAST_RELEASE]: 1 },
-    );
-    yield buildLayoutShiftRow(what, allSeries[0]?.results ?? []);
+    if (turns > 1) await measureInTurns(sites, 1, ({ url }) => measureVisit(browser, url));
+    yield* buildVisitRows('Today', await measureInTurns(sites, turns, ({ url }) => measureVisit(browser, url)));
     const appSites = sites.filter(({ name }) => name !== BASELINE_NAME);
-    const sectionSeries = await measureInTurns(appSites, loads, ({ url }) =>
-      measureVisit(browser, url + FIRST_SECTION_PATH),
-    );
-    yield* buildComparisonRows(
-      `${what}: the first section works`,
-      sectionSeries,
-      ({ interactiveMs }) => interactiveMs,
-      { [LAST_RELEASE]: 1 },
-    );
-    for (const [name, path] of scale < 1 ? [] : Object.entries(otherPages)) {
-      // These pages are only measured in this version, which is the first site.
-      const pageSeries = await measureInTurns(sites.slice(0, 1), Math.min(loads, 3), ({ url }) =>
+    for (const [name, path] of Object.entries(otherPages)) {
+      const series = await measureInTurns(appSites, Math.min(turns, MAX_OTHER_PAGE_TURNS), ({ url }) =>
         measureVisit(browser, url + path),
       );
-      yield* buildComparisonRows(`first visit to a ${name}: largest paint`, pageSeries, ({ paintMs }) => paintMs);
-      yield buildLayoutShiftRow(`first visit to a ${name}`, pageSeries[0]?.results ?? []);
+      yield* buildVisitRows(name, series);
     }
   } finally {
     await Promise.all([browser.close(), ...sites.map(({ close }) => close())]);
   }
 }
 
-const buildLayoutShiftRow = (what: string, visits: readonly VisitMetrics[]): BenchResult => ({
-  what: `${what}: layout shift, at most`,
-  measured: Math.max(...visits.map(({ layoutShift }) => layoutShift)).toFixed(3),
-  budget: '≤ 0.01',
-});
+/** Builds the page in `floor` in the same way as the app, and returns the output folder. */
+async function buildBaselinePage({ root, tempFolder }: BenchContext): Promise<string> {
+  const outDir = join(tempFolder, 'floor');
+  await build({
+    configFile: false,
+    root: join(root, 'tools/bench/floor'),
+    logLevel: 'error',
+    plugins: [preact({ reactAliasesEnabled: false })],
+    build: { outDir, emptyOutDir: true, target: 'es2022', modulePreload: { polyfill: false } },
+  });
+  return outDir;
+}
+
+function buildVisitRows(page: string, series: readonly BenchSeries<VisitMetrics>[]): readonly BenchResult[] {
+  const layoutShifts = series[0]?.results.map(({ layoutShift }) => layoutShift) ?? [];
+  return [
+    ...buildComparisonRows(`${page}: largest paint`, series, ({ paintMs }) => paintMs, { [BASELINE_NAME]: 1 }),
+    ...buildComparisonRows(`${page}: it works`, series, ({ interactiveMs }) => interactiveMs, { [LAST_RELEASE]: 1 }),
+    { what: `${page}: layout shift, at most`, measured: Math.max(...layoutShifts).toFixed(3), budget: '≤ 0.01' },
+  ];
+}
 
 async function measureVisit(browser: Browser, url: string): Promise<VisitMetrics> {
   const page = await browser.newPage(phonePageOptions);

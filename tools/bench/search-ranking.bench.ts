@@ -3,7 +3,7 @@ import { isAnsweredInTopThree, readPublicQuestions } from '#tests/support/public
 import type { BenchResult } from './measure.ts';
 
 /** Measures how often the top three search results include a page that answers a public question. */
-export function benchSearch(): readonly BenchResult[] {
+export function benchSearchRanking(): readonly BenchResult[] {
   const index = buildPinnedCourseIndex();
   return (['tuning', 'held-out'] as const).map((set) => {
     const questions = readPublicQuestions(set);

@@ -3,7 +3,7 @@ import { distFolder } from '#tests/support/built-site.ts';
 import { formatKilobytes, type BenchResult } from './measure.ts';
 
 /** Measures the gzipped size of everything that a learner downloads. */
-export function benchBytes(): readonly BenchResult[] {
+export function benchDownloadSize(): readonly BenchResult[] {
   const site = measureSiteBytes(distFolder);
   const budgetedChunks = site.chunks.filter(
     ({ file }) => !site.onDemand.some((onDemandChunk) => onDemandChunk.file === file),

@@ -1,4 +1,5 @@
-import type { Page } from '@playwright/test';
+import { chromium, type Page } from '@playwright/test';
+import { serve } from '#build/hosting/serve.mjs';
 import { createRandom } from '#base/random.ts';
 import { measureSiteBytes } from './site-bytes.ts';
 import { computeDesignAnswers } from '#optional/design/rules/answers.ts';
@@ -8,49 +9,42 @@ import { completeSettings } from '#optional/design/rules/model-settings.ts';
 import type { PageMessage } from '#device/workers/serve-tasks.ts';
 import { allDesignModels } from '#tests/optional/design/rules/configs.ts';
 import { distFolder } from '#tests/support/built-site.ts';
-import { type BenchContext, measureInChromium } from './bench-run.ts';
+import { type BenchContext, getBenchLaunchOptions } from './bench-run.ts';
 import { formatRoundedNumber, type BenchResult, median, formatBenchMs } from './measure.ts';
-import { measureCpuMs } from './cpu-time.ts';
-import { CPU_SLOWDOWN_FACTOR } from './throttle.ts';
+import { measurePhoneCpuMs } from './cpu-time.ts';
 
-const RANDOM_CONFIGS_PER_RUN = 4;
+const MAX_RANDOM_CONFIGS = 12;
 
 /**
  * Times the built app's design worker on each model's default configuration, some random ones, and the one with the
  * most states that we can find.
  */
-export function benchDesign({ effort: { runs, scale } }: BenchContext): AsyncIterable<BenchResult> {
+export async function* benchDesignVerdict({ effort: { turns, scale } }: BenchContext): AsyncIterable<BenchResult> {
   const workerFile = measureSiteBytes(distFolder).files.find((path) => /^assets\/design-search-.*\.js$/.test(path));
-  return measureInChromium(distFolder, async function* (browser, url) {
+  const browser = await chromium.launch(await getBenchLaunchOptions());
+  const { url, close } = await serve({ root: distFolder });
+  try {
     const page = await browser.newPage({ serviceWorkers: 'block' });
     await page.goto(`${url}version.json`);
     const allTimes: number[] = [];
     for (const model of allDesignModels) {
-      const randomSettings = generateRandomSettings(model, scale === 1 ? runs * RANDOM_CONFIGS_PER_RUN : 0);
-      const defaultConfig = buildConfig(model, completeSettings(model));
-      const largestConfig = buildConfig(
-        model,
-        scale === 1 ? findLargestSettings(model, randomSettings) : defaultConfig.settings,
-      );
+      const defaults = completeSettings(model);
+      const randomSettings = generateRandomSettings(model, scale < 1 ? 0 : Math.min(turns, MAX_RANDOM_CONFIGS));
+      const largest = scale < 1 ? defaults : findLargestSettings(model, randomSettings);
       const times: number[] = [];
-      for (const config of [
-        defaultConfig,
-        ...randomSettings.map((settings) => buildConfig(model, settings)),
-        largestConfig,
-      ]) {
-        times.push(await measureVerdictMs(page, `${url}${workerFile}`, config));
+      for (const settings of [defaults, ...randomSettings, largest]) {
+        times.push(await measureVerdictMs(page, `${url}${workerFile}`, buildConfig(model, settings)));
       }
       allTimes.push(...times);
-      const states = formatRoundedNumber(computeDesignAnswers(model, largestConfig).states);
-      yield {
-        what: `design, ${model.id}: median · worst (up to ${states} states)`,
-        measured: formatMedianAndMax(times),
-        budget: '',
-      };
+      const states = formatRoundedNumber(computeDesignAnswers(model, buildConfig(model, largest)).states);
+      const what = `${model.id}: median · worst (up to ${states} states)`;
+      yield { what, measured: formatMedianAndMax(times), budget: '' };
     }
-    const what = `design: the verdict at a quarter of the speed, ${allTimes.length} set-ups, median · worst`;
+    const what = `all ${allTimes.length} configurations: median · worst`;
     yield { what, measured: formatMedianAndMax(allTimes), budget: '≤ 1 s · 5 s' };
-  });
+  } finally {
+    await Promise.all([browser.close(), close()]);
+  }
 }
 
 const buildConfig = ({ id }: DesignModel, settings: SettingValues): DesignConfig => ({
@@ -120,8 +114,5 @@ async function measureVerdictMs(page: Page, url: string, config: DesignConfig): 
       worker.addEventListener('message', () => resolve(worker.terminate()));
       worker.postMessage({ kind: 'call', task: 'analyseDesign', request } satisfies PageMessage);
     });
-  return (
-    CPU_SLOWDOWN_FACTOR *
-    (await measureCpuMs(page, () => page.evaluate(ask, [url, { setUp: config, changes: [] }] as const)))
-  );
+  return measurePhoneCpuMs(page, () => page.evaluate(ask, [url, { setUp: config, changes: [] }] as const));
 }
