@@ -1,7 +1,4 @@
-/**
- * A walk is a browser test of every case of something, such as every step or every outage. The long suite runs a
- * fixed sample with one case of each kind, and the release suite runs all the cases.
- */
+/** Samples a journey that has many cases. The long suite runs one case of each kind, and the release suite the rest. */
 import type { TestDetails } from '@playwright/test';
 import { chooseSweepSize } from '#tests/support/sweep.ts';
 
@@ -33,6 +30,3 @@ export function pickCoveringSample<Case>(
   }
   return sample;
 }
-
-/** Each optional key in a piece of content enables part of its page, so the keys serve as its kinds in a walk. */
-export const listContentKeys = (content: object): readonly string[] => Object.keys(content);
