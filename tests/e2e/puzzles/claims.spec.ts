@@ -38,3 +38,13 @@ test('picking the wrong rule leads back to the player’s position, and after a 
   await buttonNamed(page, 'A voter sticks with its first choice').tap();
   await expect(page.getByRole('heading', { name: 'Correct (with help): it’s impossible' })).toBeFocused();
 });
+
+test('a double click on Impossible plays the example attempt, and the button that skips it is in view', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await openPuzzle(page, PUZZLE_PATH);
+  await buttonNamed(page, 'Impossible').dblclick();
+  await expect(page.getByRole('group', { name: /^Example attempt/ })).toBeFocused();
+  await expect(buttonNamed(page, 'Go to the question')).toBeInViewport({ ratio: 1 });
+});

@@ -23,7 +23,7 @@ test('a learner sees one fix broken, finds one that works, and is led on to the 
   await page.getByRole('switch', { name: /^Reject orders/ }).check();
   await buttonNamed(page, 'Test my fix').tap();
   await expect(page.getByRole('heading', { name: 'This fix works' })).toBeFocused();
-  await expect(page.getByText(/^It costs 3, and nothing cheaper works/)).toBeVisible();
+  await expect(page.getByText(/^It costs 3, and nothing cheaper works/)).toBeInViewport();
   await page.locator('summary', { hasText: 'Proof and its limits' }).tap();
   await page
     .getByRole('main')
