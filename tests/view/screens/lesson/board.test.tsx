@@ -97,7 +97,10 @@ test('a losing move gets its own feedback, and Undo reverts only that move, even
   expect(screen.getByRole('group', { name: 'Now' }).querySelector('[data-new=true]')).not.toBeNull();
   await reloadSection(services);
   await screen.findByText(/Now the customer knows/);
-  await press('Undo', DROP_BUTTON, /is lost/);
+  screen.getByRole('button', { name: 'Undo' }).focus();
+  await press('Undo');
+  expect(screen.getByRole('main').contains(document.activeElement)).toBe(true);
+  await press(DROP_BUTTON, /is lost/);
   await waitForFocusedText(/^Correct\./);
 });
 

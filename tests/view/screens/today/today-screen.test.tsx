@@ -387,19 +387,23 @@ test('a puzzle is offered with the goal of its first required round that’s sti
   await screen.findByRole('link', { name: /^Puzzle The silent shop Sink the bridge/ });
 });
 
-test('after the course, a day without cards asks for nothing, and only offers the outage of the week', async () => {
+async function renderTodayWithOutages(): Promise<void> {
   const lessonIds = { module: '9.1', section: 'two-harbours' };
   const deck = {
     ...(await services.content.deck()),
     incidents: ['fog', 'ice'].map((id) => ({ id, title: id, summary: '', ...lessonIds })),
   };
+  await renderToday({ ...services, content: { ...services.content, deck: async () => deck } });
+}
+
+test('after the course, a day without cards asks for nothing, and only offers the outage of the week', async () => {
   await appendEvents(sectionReadEvent, ...buildCheckEvents(true), ...buildFinishedQuiz('quiz-crossing', 5), {
     kind: 'settingChanged',
     name: 'newCardsPerDay',
     value: 0,
   });
   services.advanceTime({ days: 3 });
-  await renderToday({ ...services, content: { ...services.content, deck: async () => deck } });
+  await renderTodayWithOutages();
   await screen.findByRole('heading', { name: 'Nothing is due' });
   expect(
     within(screen.getByRole('list', { name: 'If you have time' }))
@@ -410,18 +414,20 @@ test('after the course, a day without cards asks for nothing, and only offers th
   await waitFor(() => expect(screen.queryByText('If you have time')).toBeNull());
 });
 
-test('with a weekly review, Today names its day and only offers the cards until then', async () => {
+test('with a weekly review, Today names its day, only offers the cards until then, and still offers an outage', async () => {
   await appendEvents(sectionReadEvent, ...buildCheckEvents(true), ...buildFinishedQuiz('quiz-crossing', 5));
   for (const { id } of (await services.content.deck()).cards) await appendGrade(services, id);
   await appendEvents({ kind: 'settingChanged', name: 'reviewOn', value: 'friday' });
   services.advanceTime({ days: 3 });
-  await renderToday();
+  await renderTodayWithOutages();
   await screen.findByText(/^Your next review is on Friday 27 November/);
+  screen.getByRole('link', { name: /This week’s real outage/ });
   expect(screen.getByRole('link', { name: 'Review 3 cards now' }).getAttribute('href')).toBe('/review/#more');
   services.advanceTime({ days: 2 });
   cleanup();
-  await renderToday();
+  await renderTodayWithOutages();
   await screen.findByRole('link', { name: 'Review 3 cards' });
+  screen.getByRole('link', { name: /This week’s real outage/ });
 });
 
 test('Today says so once the last key concept is mastered', async () => {
