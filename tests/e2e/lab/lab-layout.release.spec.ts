@@ -59,3 +59,10 @@ test('a log whose entries have all scrolled out of view says where it ends', asy
   for (let step = 0; step < 8; step++) await buttonNamed(page, 'Next step').click();
   await expect(page.getByRole('row', { name: 'D ends at entry 4' })).toBeVisible();
 });
+
+test('an unsafe change offers the run that breaks it without scrolling', async ({ page }) => {
+  await open(page, 'lab/#protocol=quorum-register&seed=1&loss=0&copies=0');
+  await buttonNamed(page, 'Compare').tap();
+  await buttonNamed(page, 'Turn off “A read writes its value back before it returns”').tap();
+  await expect(buttonNamed(page, 'Show the run that breaks it')).toBeInViewport({ ratio: 1 });
+});
