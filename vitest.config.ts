@@ -23,6 +23,7 @@ const fromRoot = (path: string): string => normalizePath(join(import.meta.dirnam
 /**
  * Node loads these itself, so they stay loaded when Vitest resets its modules between files. Reloading them takes longer
  * than many tests do, and they only cache the results of pure functions, which can't affect a test.
+ * The design tool's rules aren't listed, because a test mocks one of them.
  */
 const statelessModules = [
   ...pureLayers.map((layer) => `src/${layer}/`),
