@@ -33,6 +33,9 @@ const statelessModules = [
   'tests/support/pinned-course.ts',
 ].map((path) => new RegExp(`^${fromRoot(path).replaceAll(/\W/g, '\\$&')}`));
 
+/** Vitest can't see a module's imports if Node loads it, but `--changed`, `related` and watch mode follow them. */
+const isPlainRun = process.argv.includes('run') && !process.argv.some((arg) => arg.startsWith('--changed'));
+
 const ownProcess: TestOptions = { setupFiles: 'tests/support/every-test.ts' };
 const releaseOptions: TestOptions = { ...ownProcess, testTimeout: HALF_AN_HOUR_MS };
 /** Most files share a process, because starting one for each file takes longer than most tests do. */
@@ -75,7 +78,7 @@ export default defineConfig(({ mode }) => ({
     ),
     // In a shared process, only inlined packages are reloaded for each file. `fake-indexeddb` holds the databases, and
     // `idb` caches their classes. This can't be set per project, because all projects share one Vite server.
-    server: { deps: { inline: ['fake-indexeddb', 'idb'], external: statelessModules } },
+    server: { deps: { inline: ['fake-indexeddb', 'idb'], external: isPlainRun ? statelessModules : [] } },
     projects: [
       ...defineProjects(
         'core',
