@@ -74,7 +74,7 @@ function buildReviewTask(collection: Collection): ReviewTask | undefined {
   if (!hasCards && prompts === 0) return undefined;
   const cards = hasCards ? entries.length : 0;
   const answerCount = hasCards ? buildReview(collection).entries.length : 0;
-  const cardMinutes = Math.min(estimateReviewMinutes(answerCount), Math.round(time.leftMs / 60_000));
+  const cardMinutes = Math.min(estimateReviewMinutes(answerCount), Math.ceil(time.leftMs / 60_000));
   return {
     kind: 'review',
     cards,

@@ -56,8 +56,7 @@ export function buildPickedReview(collection: Collection, cardIds: readonly stri
   return {
     entries: ids.map((card) => ({ card, isNew: !rows.get(card)?.memory })),
     missed: getOpenMisses(collection).filter(({ card }) => ids.includes(card)),
-    // A review stops when less than a minute is left.
-    leftMs: (PICKED_REVIEW_MINUTES + 1) * 60_000,
+    leftMs: PICKED_REVIEW_MINUTES * 60_000,
     forgetting: computeForgettingRatio(studyRows.cardRows),
   };
 }

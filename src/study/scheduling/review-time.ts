@@ -14,5 +14,5 @@ const MAX_ANSWER_MS = 60_000;
  */
 export const clampAnswerMs = (elapsedMs: number): number => Math.min(Math.max(0, elapsedMs), MAX_ANSWER_MS);
 
-/** Whether there's time for another card, even if its answer takes the longest time that counts. */
-export const hasTimeForCard = (leftMs: number): boolean => leftMs >= MAX_ANSWER_MS;
+/** A card that's started in time can be finished, which takes the review less than a minute over. */
+export const hasTimeForCard = (leftMs: number): boolean => leftMs > 0;

@@ -11,14 +11,11 @@ const modelWithInterval = (days: number) => ({ ...fsrs, next: () => permanentMem
 const askOnceModel = modelWithInterval(1000);
 const buildDueCards = (length: number) =>
   Array.from({ length }, () => ({ memory: permanentMemory, lastDay: today - 1, dueDay: today }));
-/**
- * Builds an input with time for `cardsPerDay` cards. A card takes 20 seconds but is only asked while a full minute is
- * left, which is why there's time for two more.
- */
+/** Builds an input with time for `cardsPerDay` cards, at 20 seconds each. */
 const buildOutlookInput = (cardsPerDay: number) => ({
   ...defaultSettings,
   ...{ today, cards: [], newCourseCardCount: 0, newOwnCardCount: 0, forgetting: 0 },
-  ...{ minutesPerDay: (cardsPerDay + 2) / 3, leftMs: (cardsPerDay + 2) * 20_000 },
+  ...{ minutesPerDay: cardsPerDay / 3, leftMs: cardsPerDay * 20_000 },
 });
 
 test.each([

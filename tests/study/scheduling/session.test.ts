@@ -44,8 +44,8 @@ test('if fewer than three cards are left, a forgotten card returns at the end', 
 });
 
 test('the session ends at the time limit, even if cards are waiting for a retry', () => {
-  // The session has 100 seconds, and each answer below takes 20.
-  let session = startSession(createSession('abcdef').waiting, 100_000);
+  // The session has 50 seconds, and each answer below takes 20.
+  let session = startSession(createSession('abcdef').waiting, 50_000);
   const queues = [];
   for (const grade of ['again', 'good', 'again'] as const) {
     session = gradeCurrentCard(session, grade, 20_000);

@@ -115,7 +115,7 @@ type CardAction = (typeof cardActions)[number];
  * Runs a review to its end, applying one of `actions` per turn and then grading the remaining cards `good`.
  * `reloadOwnCards` is what the app calls after the learner edits a card.
  */
-async function runReview(actions: readonly CardAction[], maxCards?: number): Promise<ReviewModel> {
+async function runReview(actions: readonly CardAction[], maxCards?: number, answerMs = 5000): Promise<ReviewModel> {
   const model = createReviewModel(services);
   await model.load(maxCards);
   for (let turn = 0; model.openCard.value; turn++) {
@@ -123,7 +123,7 @@ async function runReview(actions: readonly CardAction[], maxCards?: number): Pro
     const action = actions[turn] ?? 'good';
     model.skipQuestion();
     model.revealAnswer();
-    services.advanceTime({ ms: 5000 });
+    services.advanceTime({ ms: answerMs });
     await (action === 'good' || action === 'again' ? model.grade(action) : model[action]());
   }
   await waitUntil(() => expect(isBusy(model.state.value)).toBe(false));
@@ -335,7 +335,7 @@ test('a review that runs out of time says that a missed card is left, and can co
   // The section leaves one minute for the review.
   await chooseMinutes(modules[0]!.sections[0]!.minutes + 1);
   await logAMinuteLater({ kind: 'sectionRead', ...sectionRefs[0]! });
-  const model = await runReview(['again']);
+  const model = await runReview(['again', 'again'], undefined, 60_000);
   await expectReviewToAgree(model);
   expect(getPageText()).toContain('You have 1 card to retry.');
   await showScreen(todayScreen);
