@@ -1,7 +1,6 @@
 /** Orders the cards that have been selected for a review. */
 import type { Deck, DeckCard } from '#content/compiled.ts';
-import { hasTimeForCard } from '#study/scheduling/review-time.ts';
-import { CARDS_BEFORE_RETRY, type QueuedCard } from '#study/scheduling/session.ts';
+import { CARDS_BEFORE_RETRY, type QueuedCard, fitToTime, toRetry } from '#study/scheduling/session.ts';
 import type { CardGroups } from './time-budget.ts';
 import { type CardWithConcept, interleaveConcepts } from './interleave.ts';
 
@@ -34,14 +33,13 @@ export function interleaveGroups(groups: CardGroups, { cards, deck }: ConceptLoo
 
 /**
  * Inserts the retries (card IDs) after the first few cards, where they would have been if the learner had stayed in the
- * review. It skips those already in `entries`, and adds none if there's no time left.
+ * review. It skips those already in `entries`, and any that there's no time for.
  */
 export function insertRetryCards(
   entries: readonly QueuedCard[],
   retries: readonly string[],
   leftMs: number,
 ): readonly QueuedCard[] {
-  if (!hasTimeForCard(leftMs)) return entries;
   const missingRetries = retries.filter((card) => entries.every((entry) => entry.card !== card));
-  return entries.toSpliced(CARDS_BEFORE_RETRY, 0, ...missingRetries.map((card) => ({ card, isNew: false })));
+  return fitToTime(entries.toSpliced(CARDS_BEFORE_RETRY, 0, ...missingRetries.map(toRetry)), leftMs);
 }

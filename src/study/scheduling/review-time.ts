@@ -16,3 +16,9 @@ export const clampAnswerMs = (elapsedMs: number): number => Math.min(Math.max(0,
 
 /** A card that's started in time can be finished, which takes the review less than a minute over. */
 export const hasTimeForCard = (leftMs: number): boolean => leftMs > 0;
+
+/** A retry can start one card's time late, so that the review's last card is asked again too if it's missed. */
+export const hasTimeForRetry = (leftMs: number): boolean => hasTimeForCard(leftMs + SECONDS_PER_CARD * 1000);
+
+/** Whether the next answer could use up the rest of the time. */
+export const isLastMinute = (leftMs: number): boolean => leftMs <= MAX_ANSWER_MS;

@@ -3,11 +3,13 @@
  * It has no access to memory states or due days, and the caller is responsible for logging events.
  */
 import type { Grade } from './memory.ts';
-import { clampAnswerMs, hasTimeForCard } from './review-time.ts';
+import { clampAnswerMs, hasTimeForCard, hasTimeForRetry, isLastMinute } from './review-time.ts';
 
 export interface QueuedCard {
   readonly card: string;
   readonly isNew: boolean;
+  /** Set if the card is waiting because it was graded Again today. */
+  readonly isRetry?: true;
 }
 
 /** A card that's graded Again comes back after this many other cards. */
@@ -83,6 +85,17 @@ export function getSessionCounts(session: Session) {
   };
 }
 
+export const toRetry = (card: string): QueuedCard => ({ card, isNew: false, isRetry: true });
+
+/** Returns the cards that there's still time for. In the last minute, retries go first, so that misses are repeated. */
+export function fitToTime(queue: readonly QueuedCard[], leftMs: number): readonly QueuedCard[] {
+  if (!isLastMinute(leftMs)) return queue;
+  return [
+    ...queue.filter(({ isRetry }) => isRetry && hasTimeForRetry(leftMs)),
+    ...queue.filter(({ isRetry }) => !isRetry && hasTimeForCard(leftMs)),
+  ];
+}
+
 /**
  * Grades the current card. After Again, the card comes back after three others, or at the end if there are fewer left.
  * The session ends when the review's time is up, as a reopened one would.
@@ -90,11 +103,11 @@ export function getSessionCounts(session: Session) {
 export function gradeCurrentCard(session: Session, grade: Grade, elapsedMs = 0): Session {
   const [current, ...rest] = session.waiting;
   if (current === undefined) return session;
-  const waiting = grade === 'again' ? rest.toSpliced(CARDS_BEFORE_RETRY, 0, { ...current, isNew: false }) : rest;
+  const waiting = grade === 'again' ? rest.toSpliced(CARDS_BEFORE_RETRY, 0, toRetry(current.card)) : rest;
   const step: SessionStep = { kind: 'graded', card: current.card, grade };
   const leftMs = session.leftMs - clampAnswerMs(elapsedMs);
   return {
-    waiting: hasTimeForCard(leftMs) ? waiting : [],
+    waiting: fitToTime(waiting, leftMs),
     leftMs,
     answered: session.answered + 1,
     past: { step, session },

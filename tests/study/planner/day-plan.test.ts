@@ -49,7 +49,7 @@ describe('the review', () => {
       (await unwrapValue(readFilteredReview(learner.services, `?from=${from}`))).entries;
     expect([await readReviewCards(), await readReviewKind()]).toEqual([[missedCard], 'reviewDone']);
     expect([await readFilteredEntries('core'), await readFilteredEntries('mine')]).toEqual([
-      [{ card: missedCard, isNew: false }],
+      [{ card: missedCard, isNew: false, isRetry: true }],
       [],
     ]);
     for (let minute = 0; minute < 20; minute++) {

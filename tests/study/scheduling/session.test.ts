@@ -43,20 +43,19 @@ test('if fewer than three cards are left, a forgotten card returns at the end', 
   expect(formatQueue(gradeCurrentCard(createSession('a'), 'again'))).toBe('a');
 });
 
-test('the session ends at the time limit, even if cards are waiting for a retry', () => {
-  // The session has 50 seconds, and each answer below takes 20.
-  let session = startSession(createSession('abcdef').waiting, 50_000);
-  const queues = [];
-  for (const grade of ['again', 'good', 'again'] as const) {
-    session = gradeCurrentCard(session, grade, 20_000);
-    queues.push(formatQueue(session));
-  }
-  expect(queues).toEqual(['bcdaef', 'cdaef', '']);
+test.each([
+  ['retries go first in the last minute', ['again', 'good', 'good', 'good'], ['bcdaef', 'acdef', 'cdef', '']],
+  ['the last card is asked again', ['good', 'good', 'good', 'again', 'good'], ['bcdef', 'cdef', 'def', 'd', '']],
+  ['a retry can’t go on for ever', ['good', 'good', 'good', 'again', 'again'], ['bcdef', 'cdef', 'def', 'd', '']],
+] as const)('a session ends when its time is up, and %s', (_name, answers, queues) => {
+  // The session has 90 seconds, and each answer takes 25.
+  let session = startSession(createSession('abcdef').waiting, 90_000);
+  expect(answers.map((grade) => formatQueue((session = gradeCurrentCard(session, grade, 25_000))))).toEqual(queues);
 });
 
 test('a new card doesn’t count as new when it returns', () => {
   const session = gradeCurrentCard(startSession([{ card: 'a', isNew: true }]), 'again');
-  expect(getCurrentCard(session)).toEqual({ card: 'a', isNew: false });
+  expect(getCurrentCard(session)).toEqual({ card: 'a', isNew: false, isRetry: true });
 });
 
 test('the counter advances with every answer, and counts retries separately from its total', () => {
