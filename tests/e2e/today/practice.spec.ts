@@ -34,6 +34,8 @@ test('three tasks and the main button fit a small phone, and the practice row le
   await expect(page.locator('main [data-primary]')).toHaveAttribute('href', /\/review\//);
   await open(page, '');
   await expect(practiceRow(page).getByRole('link')).toHaveAttribute('href', /\/puzzles\//);
+  await expect(practiceRow(page)).toContainText('pass a quiz');
+  await expect(page.locator('main [data-primary]')).toBeInViewport({ ratio: 1 });
   await notTodayButton(page).tap();
   await expect(practiceRow(page)).toContainText('3 of 5');
   await expect(page.locator('main a[href*="/quiz/"]')).toHaveCount(0);

@@ -8,14 +8,18 @@ const views = {
   ...practiceViews,
 };
 
-/**
- * Names the rest of the work that shares a row on Today, to end its note, as in " · then 2 sections and a check".
- * Returns '' if there isn't any.
- */
-export function formatOtherWork(link: 'then' | 'plus', work: readonly { readonly kind: keyof typeof views }[]): string {
+export type WorkKind = keyof typeof views;
+type WorkList = readonly { readonly kind: WorkKind }[];
+
+/** Counts each kind of work, as in "2 sections and a check". Returns '' if there isn't any. */
+export function formatWork(work: WorkList): string {
   const counts = Array.from(
     groupBy(work, ({ kind }) => kind),
     ([kind, { length }]) => (length === 1 ? views[kind].names[0] : `${length} ${views[kind].names[1]}`),
   );
-  return counts.length > 0 ? ` · ${link} ${formatList(counts)}` : '';
+  return formatList(counts);
 }
+
+/** Names the rest of the work that shares a row on Today, to end its note, as in " · then 2 sections and a check". */
+export const formatOtherWork = (link: 'then' | 'plus', work: WorkList): string =>
+  work.length > 0 ? ` · ${link} ${formatWork(work)}` : '';

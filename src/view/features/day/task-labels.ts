@@ -5,7 +5,7 @@ import { formatCount } from '#base/plural.ts';
 import type { OpenTask, ReviewTask } from '#study/planner/tasks.ts';
 import { getCourseStepPath, type CourseStep } from '#study/progress/course/next-step.ts';
 import { type Standing, findLastCheckResult } from '#study/progress/course/standing.ts';
-import { formatOtherWork } from './format-work.ts';
+import { formatOtherWork, formatWork } from './format-work.ts';
 import { getPracticeView } from './practice-views.ts';
 
 export interface ActionLink {
@@ -84,7 +84,14 @@ export const formatIdeaCount = (count: number): string => (count === 1 ? 'one id
 /** Describes a task in Today's list: the review, a course step or practice. */
 export function describeTask(task: OpenTask, standing: Standing): StepDescription {
   if (task.kind === 'course') {
-    return extendNote(describeCourseStep(task.step, standing), formatOtherWork('then', task.moreSteps));
+    const { step, moreSteps } = task;
+    const description = describeCourseStep(step, standing);
+    // "Section 1 of 7" only counts one module, so a count of the day's sections beside it would look like a mistake.
+    const hasTwoCounts =
+      step.kind === 'section' && step.at === null && moreSteps.some(({ kind }) => kind === 'section');
+    return hasTwoCounts
+      ? { ...description, note: `Followed by ${formatWork(moreSteps)}` }
+      : extendNote(description, formatOtherWork('then', moreSteps));
   }
   if (task.kind === 'practice') {
     return extendNote(
