@@ -7,10 +7,17 @@ import type { CaseMetadata } from '#content/questions/case.ts';
 import { CASE_MINUTES, findCaseRecord, isPairWaiting, isWaitingToReturn } from '#study/assessment/cases/case-record.ts';
 import { QUIZ_MINUTES, countExamCases, countExamItems, estimateExamMinutes } from '#study/assessment/quiz-size.ts';
 import { findSolvedDay } from '#study/progress/course/puzzle-progress.ts';
-import { EXAM_TOPIC, countOpenAnswers, getConceptTopic, isTakenToday } from '#study/progress/course/quiz-history.ts';
+import {
+  EXAM_TOPIC,
+  countOpenAnswers,
+  getConceptTopic,
+  isTakenToday,
+  listResults,
+} from '#study/progress/course/quiz-history.ts';
 import { findSectionDoneDay } from '#study/progress/course/section-done-day.ts';
 import { PUZZLE_MINUTES } from '#study/progress/mastery/puzzle-part.ts';
 import { computeQuizPart, endOfWait, type QuizPart } from '#study/progress/mastery/quiz-part.ts';
+import type { QuizResult } from '#study/progress/projections/rows.ts';
 import { isImpossibleDay } from '#study/scheduling/next-day.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { Collection } from './collection.ts';
@@ -175,9 +182,9 @@ export function findExam(collection: Collection): Practice | undefined {
   const itemCount = countExamItems(deck.masteryGoals);
   const lesson = studyRows.modules.flatMap(({ sections }) => sections.map(({ id }) => id));
   const dueDay = findDayAfter(lesson, collection);
-  const examDays = listExamDays(collection);
-  const isFinishedToday = examDays.includes(today);
-  const wasTaken = examDays.some((day) => !isEarlyExam(day, dueDay));
+  const results = listResults(studyRows.quizHistory, EXAM_TOPIC, today);
+  const isFinishedToday = results.some(({ day }) => day === today);
+  const wasTaken = results.some((result) => !isEarlyExam(result, dueDay));
   if (itemCount === 0 || (wasTaken && !isFinishedToday)) return undefined;
   const caseCount = countExamCases(deck.cases.length);
   const minutes = estimateExamMinutes(itemCount, caseCount);
@@ -190,5 +197,6 @@ function listExamDays({ studyRows }: Collection): readonly StudyDay[] {
   return studyRows.quizHistory.results.filter(({ topic }) => topic === EXAM_TOPIC).map(({ day }) => day);
 }
 
-/** An exam on the day of the last section isn't early, because that's when many learners go straight on to it. */
-export const isEarlyExam = (examDay: StudyDay, dueDay: StudyDay): boolean => examDay < dueDay - 1;
+/** On the day of the last section, only the exam's own record says which of the two came first. */
+export const isEarlyExam = ({ day, isEarly = false }: QuizResult, dueDay: StudyDay): boolean =>
+  day === dueDay - 1 ? isEarly : day < dueDay;

@@ -163,7 +163,12 @@ const schemas = assertAcceptsEveryEvent({
     ...answerFields,
     keyConcept: z.optional(shortText),
   }),
-  quizFinished: eventSchema('quizFinished', { ...quizFields, ...scoreFields, missedConcepts: shortTexts }),
+  quizFinished: eventSchema('quizFinished', {
+    ...quizFields,
+    ...scoreFields,
+    missedConcepts: shortTexts,
+    isEarly: z.optional(z.boolean()),
+  }),
   caseStarted: eventSchema('caseStarted', { attempt: shortText, case: shortText }),
   caseAnswered: eventSchema('caseAnswered', {
     ...quizFields,

@@ -33,6 +33,8 @@ export interface AttemptContext {
   readonly assessment: Assessment;
   /** The sections that are done, in any way. */
   readonly knownSections: ReadonlySet<string>;
+  /** Whether any core section isn't done, which makes an exam an early try. */
+  readonly hasSectionsLeft?: boolean;
 }
 
 export function buildStartEvent({ kind, topic }: Assessment, started: DatedAttempt): EventBody {
@@ -79,7 +81,8 @@ export function finishAttempt(context: AttemptContext, attempt: DatedAttempt, no
   const missedConcepts = [
     ...new Set(attempt.answers.flatMap(({ isRight, keyConcept }) => (isRight ? [] : (keyConcept ?? [])))),
   ];
-  return [finishedAttempt, { kind: 'quizFinished', attempt: attempt.attempt, topic, ...score, missedConcepts }];
+  const event = { kind: 'quizFinished', attempt: attempt.attempt, topic, ...score, missedConcepts } as const;
+  return [finishedAttempt, kind === 'exam' && context.hasSectionsLeft ? { ...event, isEarly: true } : event];
 }
 
 /** A miss only comes back once the section in its event is done, and a check's event doesn't name one. */

@@ -19,3 +19,6 @@ export function findSectionDoneDay(
   const days = sources.flatMap(({ added }) => added?.day ?? []);
   return days.length > 0 ? Math.min(...days) : 0;
 }
+
+export const hasSectionsLeft = ({ modules, known }: Pick<Standing, 'modules' | 'known'>): boolean =>
+  modules.some(({ sections }) => sections.some(({ id }) => !known.has(id)));

@@ -237,6 +237,8 @@ export type EventBody =
       readonly passed: boolean;
       /** The key concepts with a wrong answer. */
       readonly missedConcepts: readonly string[];
+      /** Set for an exam that was finished before the course's last section. Older exams don't have it. */
+      readonly isEarly?: boolean | undefined;
     } & QuizAttemptFields)
   /** Starts a case outside the exam. `case` is the ID of the design. */
   | { readonly kind: 'caseStarted'; readonly attempt: string; readonly case: string }

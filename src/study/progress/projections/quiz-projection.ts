@@ -46,10 +46,10 @@ export const quizHistoryProjection: Projection<'quizHistory'> = {
     quizAnswered: (row, event) => withExamAnswer(withOpenAnswer(row, event), event),
     caseAnswered: (row, event) => withOpenAnswer(row, { ...event, item: event.case }),
     quizFinished: (row, finish) => {
-      const { topic, attempt, right, of, passed, missedConcepts } = finish;
+      const { topic, attempt, right, of, passed, missedConcepts, isEarly } = finish;
       const openAnswers = (row.openAnswers ?? []).filter((answer) => answer.attempt !== attempt);
       const result = { topic, attempt, right, of, passed, missedConcepts, day: toStudyDay(finish) };
-      return withResult({ ...row, openAnswers }, result);
+      return withResult({ ...row, openAnswers }, isEarly ? { ...result, isEarly } : result);
     },
   },
 };

@@ -5,6 +5,7 @@ import { mergeAttempt } from '#study/assessment/merge-attempt.ts';
 import { replaceRemovedItems } from '#study/assessment/substitutes.ts';
 import { canHideAttempt } from '#study/progress/course/case-attempts.ts';
 import { hasLapsed } from '#study/progress/course/list-attempts.ts';
+import { hasSectionsLeft } from '#study/progress/course/section-done-day.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
 import { toStudyDay, type Instant } from '#study/scheduling/study-day.ts';
 import type { Services } from '#device/services/services.ts';
@@ -115,10 +116,11 @@ function updateShownAttempt(
   return stored.result && [{ ...state, attempt: stored }];
 }
 
-function describeReading({ sections, known, passed }: Standing): Partial<AttemptState> {
+function describeReading({ modules, sections, known, passed }: Standing): Partial<AttemptState> {
   return {
     passedModules: passed,
     knownSections: known,
+    hasSectionsLeft: hasSectionsLeft({ modules, known }),
     readSections: new Set(sections.filter(({ isRead }) => isRead).map(({ section }) => section)),
   };
 }

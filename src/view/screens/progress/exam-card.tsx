@@ -10,6 +10,7 @@ import {
 import { findExam, isEarlyExam } from '#study/planner/practice-queue.ts';
 import { EXAM_TOPIC } from '#study/progress/course/quiz-history.ts';
 import { type QuizStatus, computeQuizStatus } from '#study/progress/course/quiz-status.ts';
+import { hasSectionsLeft } from '#study/progress/course/section-done-day.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
@@ -31,7 +32,7 @@ export function ExamCard({ index: { modules, keyConcepts, cases }, state }: Exam
   if (itemCount === 0) return null;
   const caseCount = countExamCases(cases);
   const status = computeQuizStatus(state.quizzes, EXAM_TOPIC, state.today);
-  const isEarly = modules.some(({ sections }) => sections.some(({ id }) => !state.known.has(id)));
+  const isEarly = hasSectionsLeft({ modules, known: state.known });
   const finalExam = state.collection && findExam(state.collection);
   const [note, label] = describeExam(status, isEarly, finalExam?.dueDay ?? 0, state.today);
   const nodes = keyConcepts
@@ -74,7 +75,7 @@ function describeExam(
   if (status.kind === 'finished') {
     const { right, of, day } = status.result;
     return [
-      `You got ${right} of ${of}${isEarlyExam(day, dueDay) ? ' in an early try' : ''} on ${formatDate(day, today)}.`,
+      `You got ${right} of ${of}${isEarlyExam(status.result, dueDay) ? ' in an early try' : ''} on ${formatDate(day, today)}.`,
       'See results or retake',
     ];
   }
