@@ -14,6 +14,7 @@ import { type Practice, listPractice, practiceRules } from './practice-queue.ts'
 import { hasStudyActivity } from './recent-days.ts';
 import { findRedo } from './redo.ts';
 import { getReviewQueue } from './review.ts';
+import { findIdeasPractice } from './picked-review.ts';
 import { listWeakestIdeas } from './weak-ideas.ts';
 
 /** All the data on a returning learner's Today screen. It's loaded in one go, to avoid layout shifts. */
@@ -85,6 +86,7 @@ export function buildDayOverview(input: DayOverviewInput): DayOverview {
     .filter(({ id }) => !practice.some((entry) => entry.kind === 'puzzle' && entry.puzzle.id === id));
   const outage = pickOutageOfWeek(deck?.incidents ?? [], prompts, today);
   const redo = collection ? findRedo(collection) : undefined;
+  const weakestIdeas = collection ? listWeakestIdeas(collection) : [];
   const offers = chooseDayOffers({
     modules,
     standing: rows,
@@ -95,7 +97,7 @@ export function buildDayOverview(input: DayOverviewInput): DayOverview {
     unsolved: unsolvedPuzzles,
     outage,
     redo,
-    weakestIdeas: collection ? listWeakestIdeas(collection) : [],
+    weakestIdeas: collection && findIdeasPractice(collection, weakestIdeas) ? weakestIdeas : [],
     practice: collection ? findPracticeOffer(collection, plan) : undefined,
   });
   const isDone = collection !== null && plan.open.length === 0 && (plan.tasks.length > 0 || remaining.due > 0);

@@ -10,11 +10,22 @@ import { computeForgettingRatio } from '#study/scheduling/forgetting-ratio.ts';
 import { type Collection, isCardRowCurrent } from './collection.ts';
 import { getOpenMisses } from './missed-questions.ts';
 import type { Review } from './review.ts';
-import type { WeakIdea } from './weak-ideas.ts';
+import { type WeakIdea, findCaseToRetry } from './weak-ideas.ts';
 
 export const PICKED_REVIEW_MINUTES = 5;
 /** This leaves time for retries, and for questions, which take longer than cards. */
 const MAX_CARDS = 12;
+
+export type IdeasPractice = { readonly cards: readonly string[] } | { readonly caseId: string };
+
+/** Returns cards to practise or else a case to retry. There's neither if all that's left is a case that was missed today. */
+export function findIdeasPractice(collection: Collection, ideas: readonly WeakIdea[]): IdeasPractice | undefined {
+  const cards = pickCardsForIdeas(collection, ideas);
+  if (cards.length > 0) return { cards };
+  const sectionIds = ideas.map(({ section }) => section.id);
+  const missedCase = findCaseToRetry(collection, sectionIds);
+  return missedCase && { caseId: missedCase.id };
+}
 
 /** Picks the ideas' misses, taking turns, and fills the time with their other cards that are likeliest to be forgotten. */
 export function pickCardsForIdeas(collection: Collection, ideas: readonly WeakIdea[]): readonly string[] {

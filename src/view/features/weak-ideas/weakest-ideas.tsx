@@ -1,12 +1,12 @@
 import type { VNode } from 'preact';
+import { pluralise } from '#base/plural.ts';
 import type { Collection } from '#study/planner/collection.ts';
-import { PICKED_REVIEW_MINUTES } from '#study/planner/picked-review.ts';
 import { listWeakestIdeas } from '#study/planner/weak-ideas.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';
-import { describeEvidence, getIdeaPath, getIdeasPracticePath } from './weak-idea-text.ts';
+import { describeEvidence, getIdeaPath, getIdeasPracticeLink } from './weak-idea-text.ts';
 import styles from './weakest-ideas.module.css';
 
 interface WeakestIdeasProps {
@@ -19,10 +19,11 @@ interface WeakestIdeasProps {
 export function WeakestIdeas({ collection, heading: Heading, isPrimary }: WeakestIdeasProps): VNode | null {
   const ideas = listWeakestIdeas(collection);
   if (ideas.length === 0) return null;
-  const isSingle = ideas.length === 1;
+  const link = getIdeasPracticeLink(collection, ideas, 'progress');
+  const missCount = ideas.flatMap(({ misses }) => misses).length;
   return (
     <section class={styles.ideas}>
-      <Heading>Your weakest {isSingle ? 'idea' : 'ideas'}</Heading>
+      <Heading>Your weakest {pluralise(ideas.length, 'idea')}</Heading>
       <ol class="lines">
         {ideas.map((idea) => (
           <li key={idea.section.id} data-hue={idea.module.hue}>
@@ -36,9 +37,13 @@ export function WeakestIdeas({ collection, heading: Heading, isPrimary }: Weakes
           </li>
         ))}
       </ol>
-      <Button variant={isPrimary ? 'go' : 'plain'} href={href(getIdeasPracticePath(collection, ideas, 'progress'))}>
-        Practise {isSingle ? 'it' : 'them'} · {PICKED_REVIEW_MINUTES} min
-      </Button>
+      {link ? (
+        <Button variant={isPrimary ? 'go' : 'plain'} href={href(link.path)}>
+          {link.label} · {link.minutes} min
+        </Button>
+      ) : (
+        <p class="quiet">You can retry the {pluralise(missCount, 'case')} tomorrow.</p>
+      )}
     </section>
   );
 }

@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
+import { assert } from '#base/assert.ts';
 import { formatCount } from '#base/plural.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
 import type { DayOffer } from '#study/planner/offers.ts';
-import { PICKED_REVIEW_MINUTES } from '#study/planner/picked-review.ts';
 import { buildReview } from '#study/planner/review.ts';
 import type { RevisionOffer } from '#study/planner/revision-offers.ts';
 import { estimateStepMinutes } from '#study/planner/work.ts';
@@ -13,7 +13,7 @@ import { href } from '#device/services/browser/navigation-service.ts';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import { getPracticeView } from '#view/features/day/practice-views.ts';
 import { hasLostAttempt, describeCourseStep } from '#view/features/day/task-labels.ts';
-import { describeEvidence, getIdeaPath, getIdeasPracticePath } from '#view/features/weak-ideas/weak-idea-text.ts';
+import { describeEvidence, getIdeaPath, getIdeasPracticeLink } from '#view/features/weak-ideas/weak-idea-text.ts';
 import type { DayProps } from './day-list.tsx';
 import styles from './returning.module.css';
 import {
@@ -69,14 +69,17 @@ function buildOfferTile(offer: DayOffer, day: DayOverview): OfferTile {
         path: getIdeaPath(offer),
       };
     }
-    case 'weakIdeas':
+    case 'weakIdeas': {
+      const link = day.collection && getIdeasPracticeLink(day.collection, offer.ideas, 'today');
+      assert(!!link, 'the weakest ideas are only offered if they have something to practise');
       return {
         illustration: { nodes: offer.ideas.map(({ module }) => ({ isLit: false, hue: module.hue })) },
-        kicker: `Before your deadline · ${PICKED_REVIEW_MINUTES} min`,
+        kicker: `Before your deadline · ${link.minutes} min`,
         title: 'Practise your weakest ideas',
         note: offer.ideas.map(({ section }) => section.title).join(' · '),
-        path: day.collection ? getIdeasPracticePath(day.collection, offer.ideas, 'today') : '/you/',
+        path: link.path,
       };
+    }
     case 'practice': {
       const { practice } = offer;
       const view = getPracticeView(practice);
