@@ -3,6 +3,7 @@ import { useMemo } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import { getReviewAction } from '#view/features/cards/study-actions.ts';
+import { describeWaitingCards } from '#view/features/day/waiting-cards-text.ts';
 import { FilterField } from '#view/features/page/filter-field.tsx';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { type CardFilter, emptyCardFilter } from '#study/cards/card-filter.ts';
@@ -92,12 +93,15 @@ function MatchingCards({
   const retiredMatches = findRetiredMatches(list, model.filter.value.q);
   const retiredSection = retiredMatches.length > 0 ? <RetiredMatches matches={retiredMatches} /> : null;
   if (matchingCards.length === 0) {
+    const waitingText = query === '?show=due' && describeWaitingCards(list.collection);
     return (
       retiredSection ?? (
         <EmptyState
           title={emptyTitles[query] ?? 'No matching cards'}
           action={<Button onClick={onShowAll}>Show all cards</Button>}
-        />
+        >
+          {waitingText ? `${waitingText}.` : undefined}
+        </EmptyState>
       )
     );
   }

@@ -4,6 +4,7 @@ import { formatCount } from '#base/plural.ts';
 import { getActionVariant, getCramAction, getReviewAction } from '#view/features/cards/study-actions.ts';
 import { describeUpcomingPlan } from '#view/features/day/outlook-text.ts';
 import { STUDY_MORE_LINK } from '#view/features/day/task-labels.ts';
+import { describeWaitingCards } from '#view/features/day/waiting-cards-text.ts';
 import { formatMasteryStatus } from '#view/features/mastery/mastery-text.ts';
 import { RowList } from '#view/features/page/collapsible-row.tsx';
 import gridStyles from '#view/features/page/tile-grid.module.css';
@@ -187,13 +188,13 @@ function TodayBadge({ count }: { readonly count: number }): VNode | null {
 
 /** Offers today's review and Cram. If there's no review, says what's coming up and offers a way to keep studying. */
 function TodayActions({ list }: { readonly list: CardList }): VNode {
-  const { action, cramPath, upcomingText } = useMemo(() => {
+  const { action, cramPath, outlook } = useMemo(() => {
     const cramAction = getCramAction(list, emptyCardFilter, list.cards);
     const studyAction = getReviewAction(list, emptyCardFilter) ?? cramAction;
     return {
       action: studyAction,
       cramPath: cramAction?.path,
-      upcomingText: studyAction?.kind === 'review' ? '' : describeUpcomingPlan(list.collection),
+      outlook: studyAction?.kind === 'review' ? '' : describeOutlook(list),
     };
   }, [list]);
   if (action?.kind === 'review') {
@@ -208,14 +209,19 @@ function TodayActions({ list }: { readonly list: CardList }): VNode {
   }
   const { tasks, open: openTasks } = getDayPlan(list.collection);
   const isReviewed = tasks.some(({ kind }) => kind === 'reviewDone');
-  const reviewStatus = isReviewed ? 'Today’s review is done' : 'Nothing to review now';
+  const reviewStatus = isReviewed ? 'Today’s review is done' : 'No review is planned';
   return (
     <div class={styles.actions}>
       <p>
         <b class={styles.name}>{tasks.length > 0 && openTasks.length === 0 ? 'Done for today' : reviewStatus} </b>
-        <span class="quiet">{upcomingText || 'Read a section to add cards.'}</span>
+        <span class="quiet">{outlook}</span>
       </p>
       {action && <Button href={href(action.path)}>{action.kind === 'more' ? STUDY_MORE_LINK.label : 'Cram'}</Button>}
     </div>
   );
+}
+
+function describeOutlook({ collection }: CardList): string {
+  const waitingText = describeWaitingCards(collection);
+  return waitingText ? `${waitingText}.` : describeUpcomingPlan(collection) || 'Read a section to add cards.';
 }
