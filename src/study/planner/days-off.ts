@@ -1,4 +1,5 @@
 /** Under a deadline, the learner chooses their weekdays. The other days up to the date are days off. */
+import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import type { Settings } from '#study/progress/log/settings.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { getReviewDayForDueDay, getWeekday, type ReviewRhythm } from './rhythm.ts';
@@ -23,6 +24,16 @@ export const listStudyDays = (settings: ChosenDays, firstDay: StudyDay, lastDay:
     (day) => !isDayOff(settings, day),
   );
 
-/** Returns the first day, on or after `fromDay`, on which the learner plans to review a card with this due day. */
+/** Returns the first day, on or after `fromDay`, on which the learner plans to review a course card with this due day. */
 export const getPlannedReviewDay = (settings: ReviewDaySettings, dueDay: StudyDay, fromDay = dueDay): StudyDay =>
   getReviewDayForDueDay(settings, dueDay, skipDaysOff(settings, Math.max(dueDay, fromDay)));
+
+/** The same for any card. Own cards aren't part of the deadline, so they have no days off. */
+export function getCardReviewDay(
+  settings: ReviewDaySettings,
+  cardId: string,
+  dueDay: StudyDay,
+  fromDay = dueDay,
+): StudyDay {
+  return getPlannedReviewDay(isOwnCardId(cardId) ? { ...settings, readyByWeekdays: 0 } : settings, dueDay, fromDay);
+}

@@ -2,34 +2,41 @@
  * Works out when a card or question will come back, for every screen that shows this. It runs the planner for the
  * future day, so the results assume that the learner does nothing until then.
  */
+import { isOwnCardId } from '#content/own-cards/own-card-id.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import { type Collection, isCardRowCurrent } from './collection.ts';
-import { getPlannedReviewDay, isDayOff } from './days-off.ts';
+import { getCardReviewDay, getPlannedReviewDay, isDayOff } from './days-off.ts';
 import { getNextShowDay, getEffectiveDueDay } from '#study/scheduling/next-day.ts';
 import { describeDue, type StudyDay } from '#study/scheduling/study-day.ts';
 import { findNextPromptDay } from './explain-prompts.ts';
 import { getOpenMisses } from './missed-questions.ts';
 import { iterateImportedDueDays } from './own-cards.ts';
-import { isInPlannedReview, findOpenReviewTask } from './day-plan.ts';
+import { isInPlannedReview, findOpenReviewTask, getPlannedReviewCards } from './day-plan.ts';
+import { getNextReviewDay } from './rhythm.ts';
 
-/** Returns the collection for today if its review is open and it isn't a day off, or else for the next review's day. */
+/** Whether the day's review is open and the learner is asked to do it. On a day off, that takes one of their own cards. */
+export const isReviewExpected = (collection: Collection): boolean =>
+  isDayOff(collection.settings, collection.today)
+    ? getPlannedReviewCards(collection).some(({ card }) => isOwnCardId(card))
+    : findOpenReviewTask(collection) !== undefined;
+
+/** Returns the collection for today if its review is expected, or else for the next review's day. */
 export const findUpcomingReview = (collection: Collection): Collection | undefined =>
-  findOpenReviewTask(collection) && !isDayOff(collection.settings, collection.today)
-    ? collection
-    : findNextReview(collection);
+  isReviewExpected(collection) ? collection : findNextReview(collection);
 
 /** Returns the collection with `today` set to the next day that has a review, or `undefined` if there won't be one. */
 export function findNextReview(collection: Collection): Collection | undefined {
   const promptDay = findNextPromptDay(collection);
   // New cards appear on the next review day or not at all, so only that day and the next due days need checking.
   const candidateDays = new Set([
+    getNextReviewDay(collection.settings, collection.today + 1),
     getPlannedReviewDay(collection.settings, collection.today + 1),
     findNextDueDay(collection),
     ...(Number.isFinite(promptDay) ? [getPlannedReviewDay(collection.settings, promptDay)] : []),
   ]);
   for (const day of [...candidateDays].filter(Number.isFinite).sort((a, b) => a - b)) {
     const futureCollection = { ...collection, today: day };
-    if (findOpenReviewTask(futureCollection)) return futureCollection;
+    if (isReviewExpected(futureCollection)) return futureCollection;
   }
   return undefined;
 }
@@ -41,7 +48,7 @@ export function findNextDueDay(collection: Collection): StudyDay {
   const { rows, settings, today } = collection;
   const [firstImported] = iterateImportedDueDays(collection);
   // `firstImported` is `[cardId, dueDay]`.
-  let earliestDay = firstImported ? getPlannedReviewDay(settings, firstImported[1], today + 1) : Infinity;
+  let earliestDay = firstImported ? getCardReviewDay(settings, ...firstImported, today + 1) : Infinity;
   for (const row of rows.values()) {
     if (isCardRowCurrent(collection, row)) {
       earliestDay = Math.min(earliestDay, findCardReturnDay(collection, row, today + 1) ?? Infinity);
@@ -65,7 +72,8 @@ export function findCardReturnDay(
   const misses = getOpenMisses(collection).filter(({ card }) => card === row.card);
   // A missed question brings its card back the next day, even if the card isn't due.
   const dueDay = Math.min(scheduledDay, ...misses.map(({ day }) => day + 1));
-  return getPlannedReviewDay(settings, dueDay, Math.max(fromDay, getNextShowDay({ ...row, dueDay }, today) ?? fromDay));
+  const showDay = getNextShowDay({ ...row, dueDay }, today) ?? fromDay;
+  return getCardReviewDay(settings, row.card, dueDay, Math.max(fromDay, showDay));
 }
 
 /**
@@ -86,7 +94,7 @@ export function describeCardReturn(collection: Collection, cardId: string): stri
   const { rows, settings, today } = collection;
   const row = rows.get(cardId);
   if (!row || row.isSuspended) return null;
-  const day = findCardReturnDay(collection, row, today + 1) ?? getPlannedReviewDay(settings, today + 1);
+  const day = findCardReturnDay(collection, row, today + 1) ?? getCardReviewDay(settings, cardId, today + 1);
   return isInPlannedReview({ ...collection, today: day }, cardId) ? describeDue(day, today) : LATER_REVIEW_TEXT;
 }
 

@@ -2,7 +2,7 @@
 import type { Result } from '#base/result.ts';
 import type { EventBody, GradeOutcome } from '#study/progress/log/event.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
-import { getPlannedReviewDay, type ReviewDaySettings } from '#study/planner/days-off.ts';
+import { getCardReviewDay, type ReviewDaySettings } from '#study/planner/days-off.ts';
 import {
   type CardMemory,
   computeDueDay,
@@ -93,8 +93,8 @@ function withDueDays(inputs: Omit<GradePreview, 'dueDays'>, dueCounts?: Readonly
  * Describes when the card would be asked again, as in "in 9 days". With weekly reviews, that's the first review after
  * it becomes due.
  */
-export const describeNextReview = ({ rhythm, dueDays, today }: GradePreview, grade: Grade): string =>
-  describeDue(getPlannedReviewDay(rhythm, dueDays[grade], today), today);
+export const describeNextReview = ({ card, rhythm, dueDays, today }: GradePreview, grade: Grade): string =>
+  describeDue(getCardReviewDay(rhythm, card, dueDays[grade], today), today);
 
 /** Creates the event for a grade, with the due day that its button showed. */
 export function createCardGradedEvent(

@@ -7,7 +7,8 @@ import { buildStudyMoreReview } from '#study/planner/review.ts';
 import { type CardFilter, filterCards } from '#study/cards/card-filter.ts';
 import { serialiseCardFilter } from '#device/services/cards/card-filter-url.ts';
 import type { CardList, ListedCard } from '#study/cards/card-list.ts';
-import { findOpenReviewTask, getDayPlan } from '#study/planner/day-plan.ts';
+import { findOpenReviewTask } from '#study/planner/day-plan.ts';
+import { isReviewExpected } from '#study/planner/return-days.ts';
 import { planReviewForFilter } from '#device/services/cards/read-filtered-review.ts';
 
 export interface StudyAction {
@@ -49,9 +50,9 @@ export function getReviewAction(
   return createReviewAction('more', buildStudyMoreReview(list.collection).entries.length, STUDY_MORE_LINK.path);
 }
 
-/** On a day off, no button urges the learner to do the day's review. */
+/** On a day off, no button urges the learner to do the day's review, unless it has their own cards. */
 export const getActionVariant = ({ kind }: StudyAction, { collection }: CardList): 'go' | 'plain' =>
-  kind === 'review' && getDayPlan(collection).isDayOff ? 'plain' : 'go';
+  kind === 'review' && !isReviewExpected(collection) ? 'plain' : 'go';
 
 function createReviewAction(kind: 'review' | 'more', count: number, path: string): StudyAction | undefined {
   const label = `${kind === 'review' ? `Review ${count}` : `Study ${count} more`} ${pluralise(count, 'card')}`;

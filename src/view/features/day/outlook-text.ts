@@ -26,12 +26,13 @@ export function describeUpcomingPlan(collection: Collection): string {
   if (getDayPlan(collection).open.some(({ kind }) => kind !== 'review')) return '';
   const nextStudyDay = skipDaysOff(settings, today + 1);
   const minutes = sumMinutes(getDayPlan({ ...collection, today: nextStudyDay }).open);
-  if (minutes > 0) {
+  const reviewDay = minutes > 0 && nextStudyDay === today + 1 ? undefined : findNextReview(collection)?.today;
+  // Own cards can have a review on a day off.
+  if (minutes > 0 && (reviewDay ?? Infinity) >= nextStudyDay) {
     return nextStudyDay === today + 1
       ? `Tomorrow takes about ${formatCount(minutes, 'minute')}.`
       : `Your plan continues on ${formatWeekdayAndDate(nextStudyDay)}.`;
   }
-  const reviewDay = findNextReview(collection)?.today;
   if (reviewDay === undefined) return describeCardsOnHold(collection);
   const when = isWeekly(settings, reviewDay) ? `on ${formatWeekdayAndDate(reviewDay)}` : describeDue(reviewDay, today);
   return `Your next review is ${when}.`;

@@ -5,6 +5,7 @@ import type { DayOverview } from '#study/planner/day-overview.ts';
 import { getDueCutoffDay } from '#study/planner/due-cards.ts';
 import { sumMinutes } from '#study/planner/fit-work.ts';
 import { isBehind } from '#study/planner/pace.ts';
+import { isReviewExpected } from '#study/planner/return-days.ts';
 import { buildStudyMoreReview } from '#study/planner/review.ts';
 import { findCourseFinishingPass, isAttemptListed } from '#study/progress/course/standing.ts';
 import { describeUpcomingPlan, describeMoreDueCards } from '#view/features/day/outlook-text.ts';
@@ -35,6 +36,7 @@ export function formatDayStatus({ plan, collection, isDone, today }: DayOverview
 export function describeDayOutlook({ plan, collection, remainingCounts }: DayOverview): string {
   const { open, deadline, isDayOff, isBackFromBreak } = plan;
   if (open.length > 0) {
+    if (isDayOff && collection && isReviewExpected(collection)) return 'You still have your own cards to review.';
     if (isDayOff) return deadline?.nextDay ? `Your plan continues on ${formatWeekday(deadline.nextDay)}.` : '';
     if (isBackFromBreak) return 'Welcome back.';
     // On a small phone, the deadline's own notice is below the fold.
