@@ -27,7 +27,11 @@ export type SessionStep = GradedStep | { readonly kind: 'removed'; readonly card
 export interface Session {
   /** The remaining cards, starting with the current one. No card appears twice. */
   readonly waiting: readonly QueuedCard[];
-  /** How many grades have been given. */
+  /** The IDs of the cards that the time ran out before, which still count towards the counter's total. */
+  readonly unasked: readonly string[];
+  /** The grades that count towards this review but were given before an interruption, or elsewhere. Oldest first. */
+  readonly earlierGrades: readonly GradedStep[];
+  /** How many grades have been given, apart from those. */
   readonly answered: number;
   /** The review time left today. */
   readonly leftMs: number;
@@ -35,16 +39,15 @@ export interface Session {
   readonly past: { readonly step: SessionStep; readonly session: Session } | null;
 }
 
-/** `earlierGrades` are the grades that an interrupted session had already given, oldest first. */
+/** What a session takes over from an interrupted one. */
+export type SessionStart = Pick<Session, 'earlierGrades' | 'unasked'>;
+
 export function startSession(
   queue: readonly QueuedCard[],
   leftMs = Infinity,
-  earlierGrades: readonly GradedStep[] = [],
+  { earlierGrades, unasked }: SessionStart = { earlierGrades: [], unasked: [] },
 ): Session {
-  return earlierGrades.reduce<Session>(
-    (session, step) => ({ ...session, answered: session.answered + 1, past: { step, session } }),
-    { waiting: queue, answered: 0, leftMs, past: null },
-  );
+  return { waiting: queue, unasked, earlierGrades, answered: 0, leftMs, past: null };
 }
 
 /** Returns `undefined` once the session is over. */
@@ -53,12 +56,12 @@ export function getCurrentCard(session: Session): QueuedCard | undefined {
 }
 
 /** Lists the session's grades, oldest first. */
-export function listSessionGrades({ past }: Session): readonly GradedStep[] {
+export function listSessionGrades({ earlierGrades, past }: Session): readonly GradedStep[] {
   const grades: GradedStep[] = [];
   for (let entry = past; entry; entry = entry.session.past) {
     if (entry.step.kind === 'graded') grades.push(entry.step);
   }
-  return grades.toReversed();
+  return [...earlierGrades, ...grades.toReversed()];
 }
 
 /** Returns each card's first grade in this session, by card ID, in the order that the cards were shown. */
@@ -77,11 +80,11 @@ export function getSessionCounts(session: Session) {
   const firstGrades = getFirstGrades(session);
   const ungradedCards = session.waiting.filter(({ card }) => !firstGrades.has(card));
   const isRetry = getCurrentCard(session) !== ungradedCards[0];
-  const total = firstGrades.size + ungradedCards.length;
+  const total = firstGrades.size + ungradedCards.length + session.unasked.length;
   return {
-    at: Math.min(firstGrades.size + (isRetry ? 0 : 1), total),
+    at: firstGrades.size + (isRetry || ungradedCards.length === 0 ? 0 : 1),
     of: total,
-    retry: isRetry ? session.answered - firstGrades.size + 1 : 0,
+    retry: isRetry ? listSessionGrades(session).length - firstGrades.size + 1 : 0,
   };
 }
 
@@ -106,8 +109,11 @@ export function gradeCurrentCard(session: Session, grade: Grade, elapsedMs = 0):
   const waiting = grade === 'again' ? rest.toSpliced(CARDS_BEFORE_RETRY, 0, toRetry(current.card)) : rest;
   const step: SessionStep = { kind: 'graded', card: current.card, grade };
   const leftMs = session.leftMs - clampAnswerMs(elapsedMs);
+  const lateCards = hasTimeForCard(leftMs) ? [] : waiting.filter(({ isRetry }) => !isRetry);
   return {
+    ...session,
     waiting: fitToTime(waiting, leftMs),
+    unasked: [...session.unasked, ...lateCards.map(({ card }) => card)],
     leftMs,
     answered: session.answered + 1,
     past: { step, session },

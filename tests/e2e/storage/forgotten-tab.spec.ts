@@ -23,7 +23,7 @@ test('a review skips the cards that were graded in another tab', async ({ page, 
   await gradeCard(otherTab, 'Good');
   await gradeCard(otherTab, 'Good');
   await returnToTab(page);
-  await expect(reviewCounter(page)).toHaveText(`1 of ${total - 2}`);
+  await expect(reviewCounter(page)).toHaveText(`3 of ${total}`);
 });
 
 test('a cram session continues from the card that the other tab has reached', async ({ page, context }) => {

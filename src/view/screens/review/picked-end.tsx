@@ -9,6 +9,7 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { getCaseRetryPath } from '#view/features/cases/case-links.ts';
+import { describeEarlyStop } from './describe-early-stop.ts';
 import { describeMasteryChanges } from './describe-mastery-changes.ts';
 import { MissedCards } from './missed-cards.tsx';
 import { buildReviewDots } from './review-dots.ts';
@@ -34,9 +35,13 @@ export function PickedEnd({ model, modules, review: { collection, filter } }: Re
           title={grades.size > 0 ? describeReviewScore([...grades.values()]) : 'No cards to practise'}
           headingRef={headingRef}
         >
-          {[describeIdeas(collection, ideaIds), describeMasteryChanges(collection, rememberedConcepts)]
-            .join(' ')
-            .trim()}
+          {[
+            describeEarlyStop(session),
+            describeIdeas(collection, ideaIds),
+            describeMasteryChanges(collection, rememberedConcepts),
+          ]
+            .filter(Boolean)
+            .join(' ')}
         </ReviewScore>
         {missedIds.length > 0 && <MissedCards {...{ missedIds, collection, ownCards, modules }} />}
       </div>

@@ -27,6 +27,7 @@ import { Milestone } from '#view/ui/layout/milestone.tsx';
 import { describeUpcomingPlan, describeMoreDueCards } from '#view/features/day/outlook-text.ts';
 import { NextActionFooter, getNextDayAction } from '#view/features/day/next-action.tsx';
 import { buildReviewDots } from './review-dots.ts';
+import { describeEarlyStop } from './describe-early-stop.ts';
 import { describeExplanations } from './describe-explanations.ts';
 import { describeMasteryChanges } from './describe-mastery-changes.ts';
 import { describeMisses } from './describe-misses.ts';
@@ -67,13 +68,16 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
   const missedIds = [...firstGrades].flatMap(([card, grade]) => (grade === 'again' ? card : []));
   const cardsDoneToday = scheduledRows.filter(({ lastDay }) => lastDay === today).map(({ card }) => card);
   const hasMisses = missedIds.length > 0;
-  const { outlook, hasCardsLeft, canStudyMore } = describeOutlook(review, dayOverview, session, hasMisses);
+  const { outlook, hasCardsLeft, canStudyMore } = describeOutlook(review, dayOverview, hasMisses);
+  const isOutOfTime = !hasTimeForCard(session.leftMs) && firstGrades.size > 0 && hasCardsLeft;
+  const timeText = describeEarlyStop(session) || (isOutOfTime && 'The review’s time is up.');
+  const summary = [timeText, hasMisses && describeMisses(collection, missedIds), outlook].filter(Boolean).join(' ');
   const hasReviewed = firstGrades.size + cardsDoneToday.length > 0;
   const statusText = getEndStatus(dayOverview, hasCardsLeft, hasReviewed, filter !== undefined);
   const explanationText = filter ? '' : describeExplanations(collection);
   const newsText = `${explanationText} ${describeMasteryChanges(collection, rememberedConcepts)}`.trim();
   const title = firstGrades.size > 0 ? describeReviewScore([...firstGrades.values()]) : statusText;
-  // If nothing was graded in this review, the ring shows the cards that were graded earlier today.
+  // If nothing was reviewed, the ring shows the cards that were graded earlier today, as in a lesson.
   const ringCardIds = firstGrades.size > 0 ? [...firstGrades.keys()] : cardsDoneToday;
   const nodes = buildReviewDots(ringCardIds, (card) => firstGrades.get(card) !== 'again', model.getModuleId, modules);
   const studyMore = (): void => {
@@ -86,7 +90,7 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
       <div class={hasMisses ? styles.listed : styles.centred}>
         {hasMisses ? (
           <ReviewScore nodes={nodes} kicker={statusText} title={title} headingRef={headingRef}>
-            {`${describeMisses(collection, missedIds)} ${outlook}`.trim()}
+            {summary}
           </ReviewScore>
         ) : (
           <Milestone
@@ -95,7 +99,7 @@ export function ReviewEnd({ model, modules, review }: ReviewEndProps) {
             title={title}
             headingRef={headingRef}
           >
-            {outlook}
+            {summary}
           </Milestone>
         )}
         {newsText && <p class="quiet">{newsText}</p>}
@@ -162,7 +166,6 @@ function ReviewEndFooter({
 function describeOutlook(
   { collection, filter }: LoadedReview,
   dayOverview: DayOverview,
-  session: Session,
   hasMisses: boolean,
 ): { readonly outlook: string; readonly hasCardsLeft: boolean; readonly canStudyMore: boolean } {
   const { today } = collection;
@@ -183,10 +186,8 @@ function describeOutlook(
       ? describeNextFilteredReview(collection, filter)
       : describeNextPlannedReview(dayOverview.collection ?? collection);
   const restOfTodayText = filter ? describeRestOfToday(dayOverview) : '';
-  const isOutOfTime = !hasTimeForCard(session.leftMs) && session.answered > 0 && remainingText !== '';
-  const timeLimitText = isOutOfTime ? 'The review’s time is up. ' : '';
   // The sentence about the misses already says when the reviews go on.
-  const outlook = (timeLimitText + (remainingText || (hasMisses ? '' : describeNextDue())) + restOfTodayText).trim();
+  const outlook = ((remainingText || (hasMisses ? '' : describeNextDue())) + restOfTodayText).trim();
   const hasCardsLeft = remainingText !== '';
   return { outlook, hasCardsLeft, canStudyMore: hasCardsLeft && !reviewTask };
 }

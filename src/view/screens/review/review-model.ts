@@ -145,15 +145,16 @@ export function createReviewModel(services: Services) {
 
   /**
    * Loads and starts a review. `maxCards` limits it to that many cards from the front of the day's queue.
-   * `kind` tells reviews apart, so that an interrupted one is only continued by another of its kind.
+   * `kind` tells reviews apart, so that an interrupted one is only continued by another of its kind. With no
+   * cards, it's the end of the day's review.
    */
-  const load = (maxCards?: number, selectCards = buildReview, kind = String(maxCards ?? 'all')) =>
+  const load = (maxCards?: number, selectCards = buildReview, kind = maxCards ? String(maxCards) : 'all') =>
     saver.add(async () => {
       const reviewResult = await readReview(selectCards);
       if (!reviewResult.ok) return reviewResult;
       const isFollowUp = state.value.review !== null;
       const nextVisit = openReviewVisit(services.navigation, reviewResult.value, { kind, maxCards, isFollowUp });
-      const { review, earlierGrades, rememberedConcepts } = nextVisit;
+      const { review, isDaysReview, rememberedConcepts } = nextVisit;
       // If the query contains no filter (it may be just a tracking parameter), this is the normal daily review.
       if (!review.filter) filterQuery = '';
       // Missed questions come early, so the review has to wait for them. If they can't be loaded, it asks their cards.
@@ -165,8 +166,8 @@ export function createReviewModel(services: Services) {
       const firstCard = ownCardsResult.value.get(review.entries[0]?.card ?? '');
       if (firstCard) await preloadCardRenderers([firstCard]);
       visit = nextVisit;
-      const loaded = { review, ownCards: ownCardsResult.value, questions, maxCards, rememberedConcepts };
-      set(startReview(state.value, loaded, answerClock.nowMs(), earlierGrades));
+      const loaded = { review, ownCards: ownCardsResult.value, questions, maxCards, isDaysReview, rememberedConcepts };
+      set(startReview(state.value, loaded, answerClock.nowMs(), nextVisit));
       const { waiting } = state.value.session;
       if (waiting.length > 0) void prepareNewQuestion(review);
       if (waiting.some(({ card: cardId }) => isOwnCardId(cardId) && !ownCardsResult.value.has(cardId))) {
@@ -197,8 +198,8 @@ export function createReviewModel(services: Services) {
       filterQuery = query;
       return load();
     },
-    /** Loads only the cards that were missed earlier today and still need a retry. */
-    loadRetries: () => load(undefined, buildRetryReview, 'retry'),
+    /** Continues the day's review with only the cards that still need a retry. */
+    loadRetries: () => load(undefined, buildRetryReview),
     /** Reviews more of the due cards, even if the day's time limit has been reached. */
     loadMore: () => load(undefined, buildStudyMoreReview, filterQuery ? 'all' : 'more'),
     reloadOwnCards,

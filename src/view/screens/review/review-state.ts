@@ -16,8 +16,8 @@ import {
   removeCard,
   getSessionCounts,
   startSession,
-  type GradedStep,
   type Session,
+  type SessionStart,
 } from '#study/scheduling/session.ts';
 import type { Instant } from '#study/scheduling/study-day.ts';
 import type { LoadedReview } from '#device/services/cards/read-filtered-review.ts';
@@ -26,6 +26,7 @@ import { createCardGradedEvent, refreshGradePreview, type GradePreview } from '#
 import { nothingToSave, type SavingState, type ScreenTransition } from '#device/services/journal/transition-saver.ts';
 import { isDoubleTap } from '#view/features/cards/double-tap.ts';
 import { buildGradeUndoEvents } from '#view/features/cards/grade-undo-events.ts';
+import { listDaysGrades } from './days-grades.ts';
 import type { QuestionAnswer, ReviewQuestion } from './review-question.ts';
 
 /** The state to restore when a step is undone, and the events that reverse the step in the log. */
@@ -47,6 +48,8 @@ export interface ReviewState extends SavingState {
   readonly rememberedConcepts: readonly string[];
   /** Set if the learner has asked to review only part of the queue. */
   readonly maxCards?: number | undefined;
+  /** Whether the counter and the score cover every card that's been reviewed today. */
+  readonly isDaysReview?: boolean;
   /** The queue of remaining cards, and the history of grades. */
   readonly session: Session;
   /** The open card's latest row, and the due day that each grade would give it. `null` until they've been read. */
@@ -113,14 +116,14 @@ export const getReviewCardRow = ({ preview, review }: ReviewState, cardId: strin
 
 export function startReview(
   state: ReviewState,
-  loaded: Pick<ReviewState, 'ownCards' | 'questions' | 'maxCards' | 'rememberedConcepts'> & {
+  loaded: Pick<ReviewState, 'ownCards' | 'questions' | 'maxCards' | 'isDaysReview' | 'rememberedConcepts'> & {
     readonly review: LoadedReview;
   },
   nowMs: number,
-  earlierGrades: readonly GradedStep[] = [],
+  sessionStart?: SessionStart,
 ): ReviewState {
   const { entries, leftMs, collection } = loaded.review;
-  const session = startSession(entries, leftMs, earlierGrades);
+  const session = startSession(entries, leftMs, sessionStart);
   const counts = getSessionCounts(session);
   const startedState = { ...state, ...loaded, rowsAtStart: collection.rows, session, counts };
   return askCard({ ...startedState, undos: [], answers: new Map(), skippedCards: [] }, nowMs);
@@ -277,8 +280,18 @@ export function dropCardsGradedElsewhere(state: ReviewState, rows: readonly Card
   // retry.
   const isDone = (row: CardRow): boolean => (gradedHere.has(row.card) ? !row.isToRetry : hasNewGrade(row));
   const removedIds = rows.filter((row) => waitingIds.has(row.card) && isDone(row)).map(({ card }) => card);
-  const nextState = withoutCards(state, removedIds);
+  const nextState = withoutCards(countCardsGradedElsewhere(state, rows, removedIds), removedIds);
   return removedIds.includes(getCurrentCard(state.session)?.card ?? '') ? askCard(nextState, nowMs) : nextState;
+}
+
+/** The cards that leave the day's review because they were reviewed elsewhere still count towards it. */
+function countCardsGradedElsewhere(state: ReviewState, rows: readonly CardRow[], ids: readonly string[]): ReviewState {
+  const { session, review, isDaysReview } = state;
+  if (!isDaysReview || !review || ids.length === 0) return state;
+  const countedIds = getFirstGrades(session);
+  const newRows = rows.filter(({ card }) => ids.includes(card) && !countedIds.has(card));
+  const earlierGrades = [...session.earlierGrades, ...listDaysGrades(newRows, review.collection.today, [])];
+  return { ...state, session: { ...session, earlierGrades } };
 }
 
 function withoutCards(state: ReviewState, removedIds: readonly string[]): ReviewState {

@@ -266,6 +266,7 @@ test('a card that’s graded in another visible tab leaves this one, so that it 
   model.revealAnswer();
   await revealAndGrade(await openReview(services), 'good');
   expect([listWaitingCards(model), model.state.value.isAnswerRevealed]).toEqual([[secondCard], false]);
+  expect(model.state.value.counts).toEqual({ at: 2, of: 2, retry: 0 });
 });
 
 /** Creates services with five own cards. Every read of a card's text goes through `interceptRead`. */

@@ -123,5 +123,5 @@ test('reloading after every answer changes neither a review’s cards and counte
     }),
     { numRuns: 40, examples: [[losingMastery]] },
   );
-  for (const news of ['now mastered', 'no longer mastered', 'time is up']) expect(endings.join()).toContain(news);
+  for (const news of ['now mastered', 'no longer mastered', 'time was up']) expect(endings.join()).toContain(news);
 });

@@ -1,5 +1,5 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { openVisitRecord } from '#device/services/browser/visits.ts';
 import { MIN_READING_MS } from '#view/features/cards/double-tap.ts';
@@ -50,28 +50,25 @@ const revealAndGrade = async (name: RegExp) => {
   clickButton(name);
 };
 
-test.for([0, 8])(
-  'reloading "Just five cards" asks only the remaining ones, after a break of %d days',
-  async (days, { onTestFinished }) => {
-    // The URL fragment `#5` limits the review to five cards.
-    history.pushState(null, '', '#5');
-    onTestFinished(() => history.replaceState(null, '', '/'));
-    await setUpLearner(withManyCards(30));
-    services.advanceTime({ days });
-    const reload = async (text: string | RegExp) => {
-      cleanup();
-      await renderReview();
-      await screen.findByText(text);
-    };
-    await reload('1 of 5');
-    for (const cardNumber of [1, 2, 3, 4]) await appendGrade(services, `watch-${cardNumber}`);
-    await reload('1 of 1');
-    await appendGrade(services, 'watch-5');
-    await reload('Done for now');
-    services.advanceTime({ days: 1 });
-    await reload('1 of 5');
-  },
-);
+test.for([0, 8])('reloading "Just five cards" asks only the remaining ones, after a break of %d days', async (days) => {
+  // The URL fragment `#5` limits the review to five cards.
+  history.pushState(null, '', '#5');
+  onTestFinished(() => history.replaceState(null, '', '/'));
+  await setUpLearner(withManyCards(30));
+  services.advanceTime({ days });
+  const reload = async (text: string | RegExp) => {
+    cleanup();
+    await renderReview();
+    await screen.findByText(text);
+  };
+  await reload('1 of 5');
+  for (const cardNumber of [1, 2, 3, 4]) await appendGrade(services, `watch-${cardNumber}`);
+  await reload('1 of 1');
+  await appendGrade(services, 'watch-5');
+  await reload('Done for now');
+  services.advanceTime({ days: 1 });
+  await reload('1 of 5');
+});
 
 test.each([
   ['a reload', () => {}],
@@ -99,6 +96,36 @@ test.each([
 });
 
 test.each([
+  ['"Just five cards"', '/review/#5', '4 of 5', '/review/#explain'],
+  ['practising weak spots', '/review/?pick=watch-3', '4 of 5', '/review/#retry'],
+  ['the retries', '/review/#retry', '3 of 5', '/review/'],
+])('the day’s counter, score and misses survive %s', async (_, otherUrl, counter, lastUrl) => {
+  const openReview = async (url: string) => {
+    cleanup();
+    history.replaceState(null, '', url);
+    await renderReview();
+  };
+  const gradeCard = async (name: RegExp) => {
+    const counterBefore = (await screen.findByText(/^\d of \d/)).textContent;
+    await revealAndGrade(name);
+    await waitFor(() => expect(screen.queryByText(counterBefore)).toBeNull());
+  };
+  onTestFinished(() => history.replaceState(null, '', '/'));
+  await setUpLearner();
+  await openReview('/review/');
+  for (const name of [/^Again/, /^Good/]) await gradeCard(name);
+  await openReview(otherUrl);
+  await gradeCard(/^Good/);
+  await openReview('/review/');
+  await screen.findByText(counter);
+  for (let answer = 0; answer < 3; answer++) await gradeCard(/^Good/);
+  await screen.findByText('You knew 4 of 5');
+  await openReview(lastUrl);
+  await screen.findByText('You knew 4 of 5');
+  await screen.findByText(/Question of watch-1/);
+});
+
+test.each([
   ['in another app', async () => spendTimeHidden(services, 120_000)],
   [
     'on another screen',
@@ -119,19 +146,17 @@ test.each([
   expect((await unwrapValue(services.progress.rows('day'))).at(-1)?.reviewMs).toBe(MIN_READING_MS);
 });
 
-test('the retry link asks only the cards to retry', async ({ onTestFinished }) => {
+test('the retry link asks only the cards to retry', async () => {
   history.pushState(null, '', '#retry');
   onTestFinished(() => history.replaceState(null, '', '/'));
   await setUpLearner();
   await appendGrade(services, 'watch-3', 'again');
   await renderReview();
-  await screen.findByText('1 of 1');
+  await screen.findByText('1 of 1 · retry 1');
   expect(await findOpenCardId()).toBe('watch-3');
 });
 
-test('"Just five cards" counts to five even if its link is reopened, and doesn’t claim that the day is done', async ({
-  onTestFinished,
-}) => {
+test('"Just five cards" counts to five even if its link is reopened, and doesn’t claim that the day is done', async () => {
   onTestFinished(() => history.replaceState(null, '', '/'));
   const followLink = async () => {
     cleanup();
@@ -152,23 +177,20 @@ test('"Just five cards" counts to five even if its link is reopened, and doesn�
 test.for([
   ['all', '/review/', '3 of 8'],
   ['5', '/review/#5', '3 of 5'],
-] as const)(
-  'a review of %s cards that was left in 2.0.0 keeps its count',
-  async ([kind, url, counter], { onTestFinished }) => {
-    onTestFinished(() => history.replaceState(null, '', '/'));
-    await setUpLearner(withManyCards(8));
-    const grades = [
-      { kind: 'graded', card: 'watch-1', grade: 'again' },
-      { kind: 'graded', card: 'watch-2', grade: 'good' },
-    ] as const;
-    for (const { card, grade } of grades) await appendGrade(services, card, grade);
-    const today = toStudyDay(services.clock.now());
-    openVisitRecord(services.navigation, 'review', [today, kind, undefined]).save({ grades, isFinished: false });
-    history.replaceState(null, '', url);
-    await renderReview();
-    await screen.findByText(counter);
-  },
-);
+] as const)('a review of %s cards that was left in 2.0.0 keeps its count', async ([kind, url, counter]) => {
+  onTestFinished(() => history.replaceState(null, '', '/'));
+  await setUpLearner(withManyCards(8));
+  const grades = [
+    { kind: 'graded', card: 'watch-1', grade: 'again' },
+    { kind: 'graded', card: 'watch-2', grade: 'good' },
+  ] as const;
+  for (const { card, grade } of grades) await appendGrade(services, card, grade);
+  const today = toStudyDay(services.clock.now());
+  openVisitRecord(services.navigation, 'review', [today, kind, undefined]).save({ grades, isFinished: false });
+  history.replaceState(null, '', url);
+  await renderReview();
+  await screen.findByText(counter);
+});
 
 test('the answer is hidden until the learner asks for it, and then each grade button says when the card returns', async () => {
   await setUpLearner();
@@ -246,9 +268,7 @@ test('Space shows the answer and then grades it Good, the digits grade it, and U
   expect(await readEventKinds()).toEqual(['sectionRead', 'cardGraded', 'cardGraded', 'gradeUndone', 'gradeUndone']);
 });
 
-test('if shortcuts are switched off, no key shows, grades or undoes a card, and no key is shown', async ({
-  onTestFinished,
-}) => {
+test('if shortcuts are switched off, no key shows, grades or undoes a card, and no key is shown', async () => {
   shortcutsEnabled.value = false;
   onTestFinished(() => void (shortcutsEnabled.value = true));
   await setUpLearner();
@@ -349,14 +369,16 @@ test('a learner who comes back after today’s review gets the card that they mi
   cleanup();
   history.replaceState(null, '', '/');
   await renderReview();
-  expect(await screen.findByRole('heading', { name: 'Today’s cards are done' })).toBeTruthy();
+  await screen.findByRole('heading', { name: 'You practised 1 card' });
+  screen.getByText('Today’s cards are done');
   // Today’s check and quiz can still change the days ahead.
   expect(screen.queryByText(/Tomorrow|next review/)).toBeNull();
 });
 
-test('after the review, the learner can cram the cards that are not due yet', async () => {
+test('on a day with nothing to review, the learner can cram the cards that are not due yet', async () => {
   await setUpLearner(withManyCards(1));
   await appendGrade(services, 'watch-1', 'easy');
+  services.advanceTime({ days: 1 });
   await renderReview();
   const link = await screen.findByRole('link', { name: /^Cram/ });
   expect(link.getAttribute('href')).toBe('/cards/cram/?show=started');
@@ -573,9 +595,7 @@ test('new cards that replace suspended ones are offered before the review is cal
   expect(await findOpenCardId()).toBe('watch-2');
 });
 
-test('the main button at the end of a short review asks the rest of the day’s cards, as Today’s does', async ({
-  onTestFinished,
-}) => {
+test('the main button at the end of a short review asks the rest of the day’s cards, as Today’s does', async () => {
   // Limit the review to one card, which leaves four of the five.
   location.hash = '1';
   onTestFinished(() => void (location.hash = ''));
@@ -584,7 +604,7 @@ test('the main button at the end of a short review asks the rest of the day’s 
   await findCard();
   await revealAndGrade(/^Good/);
   fireEvent.click(await screen.findByRole('button', { name: /^Review 4 cards/ }));
-  await screen.findByText('1 of 4');
+  await screen.findByText('2 of 5');
   expect((await findCard()).contains(document.activeElement)).toBe(true);
 });
 
@@ -636,5 +656,5 @@ test('a slow review stops when its time is up, and says how many cards are still
     services.advanceTime({ ms: 60_000 });
     await revealAndGrade(/^Good/);
   }
-  await screen.findByText(/^The review’s time is up\. 5 more cards are due/);
+  await screen.findByText(/^The time was up after 5 of 10 cards\. 5 more cards are due/);
 });
