@@ -143,6 +143,23 @@ test('the next review asks the missed questions again, and two questions about o
 });
 
 test.each([
+  [1, false],
+  [2, true],
+])('a question that was missed on %i days offers its lesson step before the answer: %s', async (days, isOffered) => {
+  const { id, card, teaches } = (await services.content.check('9.1'))!.items[0]!;
+  for (let day = 0; day < days; day++) {
+    services.advanceTime({ days: 1 });
+    await appendGrade(services, card, 'again');
+    await appendTestEvents(services, { kind: 'questionAnswered', item: id, module: '9.1', card, isRight: false });
+  }
+  await openTomorrowsReview();
+  await screen.findByRole('button', { name: 'Submit' });
+  expect(screen.queryByRole('link', { name: 'See the lesson' })?.getAttribute('href')).toBe(
+    isOffered ? `/learn/9.1/${teaches.replace('#', '/#')}` : undefined,
+  );
+});
+
+test.each([
   ['before', false],
   ['after', true],
 ])(

@@ -36,6 +36,8 @@ export interface UnscoredQuestionProps {
   readonly onProgressChange?: (progress: QuestionProgress) => void;
   readonly onCorrect?: () => void;
   readonly onMissed?: (elapsedMs: number) => void;
+  /** Links to the step that teaches the answer from the start, instead of once the question is answered. */
+  readonly isLessonOffered?: boolean;
   /** Called when the learner follows the link to the step that teaches the answer. */
   readonly onLookUp?: () => void;
   /** If set, a Skip button is shown until the question is answered. */
@@ -100,7 +102,7 @@ export function UnscoredQuestion(props: UnscoredQuestionProps) {
         onBack={props.onBack}
         hint={hint && <span id={hintId}>{hint}</span>}
         secondary={
-          submittedAnswer ? (
+          submittedAnswer || props.isLessonOffered ? (
             <FooterAction href={href(getParagraphPath(item.teaches, props.module))} onClick={props.onLookUp}>
               See the lesson
             </FooterAction>

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { getPlannedReviewDay } from '#study/planner/days-off.ts';
+import { isOftenMissed } from '#study/progress/memory/often-missed.ts';
 import { describeDue, toStudyDay } from '#study/scheduling/study-day.ts';
 import { useServices } from '#device/services/services.ts';
 import { describeNextReview } from '#device/services/study/grading.ts';
@@ -31,6 +32,8 @@ const savedWork = new WeakMap<ReviewQuestion, QuestionProgress>();
 export function QuestionView({ question, state, onAnswer, onSkip, onNext, onLookUp }: QuestionViewProps): VNode {
   const { kind, item, module } = question;
   const answer = state.answers.get(question);
+  // Each miss also grades the question's card, so the card's row shows whether repeating it is working.
+  const isLessonOffered = kind === 'missed' && isOftenMissed(state.rowsAtStart.get(question.card));
   const today = toStudyDay(useServices().clock.now());
   const nextReviewText =
     state.review && describeDue(getPlannedReviewDay(state.review.collection.settings, today + 1), today);
@@ -41,10 +44,11 @@ export function QuestionView({ question, state, onAnswer, onSkip, onNext, onLook
       initialProgress={savedWork.get(question)}
       onProgressChange={(work) => savedWork.set(question, work)}
       onLookUp={onLookUp}
-      kicker={kickers[kind]}
+      kicker={isLessonOffered ? 'An idea you keep missing' : kickers[kind]}
       returnTimeText={kind === 'missed' ? nextReviewText : null}
       isSubmitDisabled={!canAnswer(state)}
-      hint={formatHint(answer)}
+      isLessonOffered={isLessonOffered}
+      hint={isLessonOffered && !answer ? 'It may help to see the lesson first.' : formatHint(answer)}
       onCorrect={() => onAnswer(true)}
       onMissed={() => onAnswer(false)}
       onNext={onNext}
