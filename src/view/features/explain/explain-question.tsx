@@ -3,6 +3,7 @@ import { useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'pr
 import type { ExplainPrompt } from '#content/reference/explain-prompt.ts';
 import { markupToPlainText } from '#content/text/markup.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
+import { getFieldText } from '#study/progress/writing/writing.ts';
 import { openVisitRecord } from '#device/services/browser/visits.ts';
 import { useServices } from '#device/services/services.ts';
 import { createExplanationEvent } from '#device/services/study/explanation-event.ts';
@@ -14,10 +15,12 @@ import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import type { Hue } from '#view/ui/styles/hue.ts';
 import { CardSurface } from '#view/features/cards/card-surface.tsx';
 import { isDoubleTap } from '#view/features/cards/double-tap.ts';
+import { formatRelativeDate } from '#view/features/formatting/format-date.ts';
 import { NoteField, updateNoteFields } from '#view/features/notes/note-field.tsx';
 import { QuotedNote } from '#view/features/notes/quoted-note.tsx';
 import { useAnswerClock } from '#view/features/page/answer-clock.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
+import { TypedAnswer } from '#view/features/writing/typed-answer.tsx';
 import { useWriting } from '#view/features/writing/use-writing.ts';
 import { PointsChecklist, REVEAL_LABEL, getFinishLabel } from './answer-points.tsx';
 import { EXPLAIN_TITLE } from './explain-paths.ts';
@@ -36,7 +39,7 @@ interface ExplainQuestionProps extends PromptProgress {
 
 /** Asks an own-words prompt, and then which points the answer covered. Give it a new `key` for each answer. */
 export function ExplainQuestion(props: ExplainQuestionProps): VNode {
-  const { prompt, conceptName, hue, preview, note, onGraded, skip, aside } = props;
+  const { prompt, conceptName, hue, preview, note, lastAnswer, onGraded, skip, aside } = props;
   const { clock, navigation } = useServices();
   const [ticked, setTicked] = useTickedPoints(prompt, preview);
   const isRevealed = ticked !== null;
@@ -75,6 +78,13 @@ export function ExplainQuestion(props: ExplainQuestionProps): VNode {
               ticked={ticked}
               onChange={setTicked}
             />
+            {/* It would give the points away if it were shown any earlier. */}
+            {lastAnswer && (
+              <div class={styles.lastAnswer}>
+                <p class="kicker">Your answer from {formatRelativeDate(lastAnswer.day, preview.today)}</p>
+                <TypedAnswer text={getFieldText(lastAnswer.note, 'text')} class="quiet" />
+              </div>
+            )}
           </div>
         ) : (
           <div class={styles.aside}>{aside}</div>

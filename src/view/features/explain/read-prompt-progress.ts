@@ -1,5 +1,9 @@
 import { ok, type Result } from '#base/result.ts';
-import { chooseExplanationNote } from '#study/progress/writing/explanation-notes.ts';
+import {
+  type DatedNote,
+  chooseExplanationNote,
+  findLastExplanation,
+} from '#study/progress/writing/explanation-notes.ts';
 import type { WritingRow } from '#study/progress/writing/writing.ts';
 import type { JournalEntry } from '#device/services/journal/journal.ts';
 import { isOutdatedKeystroke } from '#device/services/journal/typing-runs.ts';
@@ -13,6 +17,7 @@ export interface PromptProgress {
   readonly preview: GradePreview;
   /** The note that the next answer is typed into. */
   readonly note: WritingRow;
+  readonly lastAnswer: DatedNote | undefined;
 }
 
 /** Reads everything that `ExplainQuestion` needs, so that its field works from the moment it appears. */
@@ -35,7 +40,12 @@ export async function readPromptProgress(
   for (const result of previews) {
     if (!result.ok) return result;
     const { card, row, today } = result.value;
-    prompts.push({ preview: result.value, note: chooseExplanationNote(notes, card, row?.lastDay ?? null, today) });
+    const markedDay = row?.lastDay ?? null;
+    prompts.push({
+      preview: result.value,
+      note: chooseExplanationNote(notes, card, markedDay, today),
+      lastAnswer: findLastExplanation(notes, card, markedDay),
+    });
   }
   return ok(prompts);
 }

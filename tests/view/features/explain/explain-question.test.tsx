@@ -98,7 +98,7 @@ test('a prompt can be suspended in a review, and unsuspended and answered on its
   await expectFocusOn(otherPromptText);
 });
 
-test('an unmarked answer is still in its field on later days, and a marked one isn’t', async () => {
+test('an unmarked answer is still in its field on later days, and a marked one is only shown with the points', async () => {
   await openPromptPage();
   await typeAnswer(WORDS);
   cleanup();
@@ -110,6 +110,9 @@ test('an unmarked answer is still in its field on later days, and a marked one i
   services.advanceTime({ days: 1 });
   await openPromptPage();
   expect((await findField()).value).toBe('');
+  expect(screen.queryByText(WORDS)).toBeNull();
+  await press('Show a model answer');
+  await screen.findByText(WORDS);
 });
 
 test('a review’s prompt stays open overnight, with its text', async () => {
