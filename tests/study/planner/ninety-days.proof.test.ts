@@ -13,6 +13,8 @@ import { createSimulatedLearner, simulatedLearnerNames } from '#tests/support/si
 import { sampleUntilRelease } from '#tests/support/sweep.ts';
 
 const { retention: defaultRetention, minutesPerDay: defaultMinutes } = defaultSettings;
+/** A review finishes the card that's open when its time is up, and may repeat it. */
+const MAX_MINUTES_OVER = 1;
 
 /**
  * `least` is the minimum number of cards that must have been started. Five minutes a day only keeps up with one new
@@ -36,7 +38,7 @@ test.each(sampleUntilRelease(scenarios, 1, ({ name, seed }) => name === 'typical
       learner,
     );
     expect(Math.abs(metrics.retention - retention)).toBeLessThanOrEqual(0.03);
-    expect(metrics.longestDayMinutes).toBeLessThanOrEqual(minutes);
+    expect(metrics.longestDayMinutes).toBeLessThanOrEqual(minutes + MAX_MINUTES_OVER);
     expect(metrics.longestWaitDays).toBeLessThanOrEqual(3);
     expect(metrics.introduced).toBeGreaterThanOrEqual(least);
     expect(metrics.introduced).toBeLessThanOrEqual(SIMULATED_CARD_COUNT);
@@ -51,7 +53,7 @@ test.each(sampleUntilRelease(simulatedLearnerNames, 1, (name) => name === 'forge
       return computeStudyMetrics(await studyWithQuorum(learner, { minutesPerDay: 5, newCardsPerDay }), learner);
     };
     const [usual, careful] = [await study(10), await study(1)];
-    expect(usual.longestDayMinutes).toBeLessThanOrEqual(5);
+    expect(usual.longestDayMinutes).toBeLessThanOrEqual(5 + MAX_MINUTES_OVER);
     expect(usual.longestWaitDays).toBeGreaterThan(careful.longestWaitDays);
     expect(usual.remembered).toBeGreaterThan(2 * careful.remembered);
   },
