@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sumMinutes } from '#study/planner/fit-work.ts';
+import { getDayWork } from '#study/planner/work.ts';
 import { findExam } from '#study/planner/practice-queue.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
 import { computeMastery } from '#study/progress/mastery/mastery.ts';
@@ -27,7 +28,7 @@ async function openNextDay(release: string) {
 }
 
 test.each(releases.filter((release) => release !== '09e7db29'))(
-  'the study in the backup from %s counts towards mastery, and its practice fits in the day',
+  'the study in the backup from %s counts towards mastery, and its day fits in its minutes',
   async (release) => {
     const { collection, plan, rows } = await openNextDay(release);
     const concepts = computeMastery(collection!);
@@ -38,7 +39,7 @@ test.each(releases.filter((release) => release !== '09e7db29'))(
       studied.map(({ concept }) => (concept.lesson.some((id) => rows.known.has(id)) ? 'started' : 'notStarted')),
     );
     const hasFinishedLesson = concepts.some(({ concept }) => concept.lesson.every((id) => rows.known.has(id)));
-    expect(plan.open.some(({ kind }) => kind === 'practice')).toBe(hasFinishedLesson);
+    expect(getDayWork(collection!).practice.length > 0).toBe(hasFinishedLesson);
     expect(sumMinutes(plan.open)).toBeLessThanOrEqual(1.2 * collection!.settings.minutesPerDay);
   },
 );

@@ -72,6 +72,9 @@ export async function missCards(count: number): Promise<void> {
   }
 }
 
+/** Keeps new cards out of the review, which would otherwise take the whole day after a passed check. */
+export const holdNewCards = () => changeSetting('newCardsPerDay', 0);
+
 export async function passCourse(): Promise<void> {
   for (const { id } of modules) await learner.check(id, 10);
   learner.wait(1);

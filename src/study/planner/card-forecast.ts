@@ -6,7 +6,7 @@ import { SECONDS_PER_CARD } from '#study/scheduling/review-time.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { isMainCard } from './card-sources.ts';
 import type { Collection } from './collection.ts';
-import { EARLY_NEW_CARDS, isDeadlineCard } from './new-cards.ts';
+import { isLimitedCard } from './new-cards.ts';
 
 export interface CardForecast {
   /** The time for a card, including its retries. */
@@ -18,10 +18,10 @@ export interface CardForecast {
 }
 
 // These are fitted to the simulated learner, with the default desired retention.
-const FIRST_INTERVAL_DAYS = 2;
-const INTERVAL_GROWTH = 3;
-const USUAL_MISS_RATE = 0.1;
-const RETRIES_PER_MISS = 2;
+const FIRST_INTERVAL_DAYS = 4;
+const INTERVAL_GROWTH = 4;
+const USUAL_MISS_RATE = 0.15;
+const RETRIES_PER_MISS = 1;
 /** A Cards part that isn't done yet has to reach this share, because a real learner's misses come in clumps. */
 const SAFE_REMEMBERED_SHARE = 0.85;
 
@@ -46,11 +46,10 @@ export function startCardForecast(collection: Collection, newCardLimit: number):
       concepts.flatMap(({ id, getShare, neededShare }) => (getShare() < neededShare ? id : [])),
     review: (day, slots, knownSections) => {
       const newCards = cards.filter(({ isNew, section }) => isNew && knownSections.has(section));
-      const deadlineCards = newCards.filter(({ isForDeadline }) => isForDeadline);
-      const otherCards = newCards.filter(({ isForDeadline }) => !isForDeadline).slice(0, newCardLimit);
+      const freeCards = newCards.filter(({ isLimited }) => !isLimited);
+      const limitedCards = newCards.filter(({ isLimited }) => isLimited).slice(0, newCardLimit);
       const due = cards.filter(({ isNew, dueDay }) => !isNew && dueDay <= day).sort((a, b) => a.dueDay - b.dueDay);
-      const earlyCount = Math.max(deadlineCards.length, EARLY_NEW_CARDS);
-      const reviewed = [...deadlineCards, ...otherCards].toSpliced(earlyCount, 0, ...due).slice(0, slots);
+      const reviewed = [...freeCards, ...limitedCards, ...due].slice(0, slots);
       for (const card of reviewed) {
         // The misses are evenly spaced instead of random, so that the forecast is steady.
         const isMissed = Math.floor(++answerCount * missRate) > Math.floor((answerCount - 1) * missRate);
@@ -69,7 +68,7 @@ interface ForecastCard {
   readonly section: string;
   /** Whether it counts towards its concept's mastery. */
   readonly isMeasured: boolean;
-  readonly isForDeadline: boolean;
+  readonly isLimited: boolean;
   isNew: boolean;
   isRemembered: boolean;
   dueDay: StudyDay;
@@ -87,7 +86,7 @@ function listCards(collection: Collection): readonly ForecastCard[] {
       concept: card.keyConcept,
       section: card.section ?? '',
       isMeasured: !card.isOutsideMastery,
-      isForDeadline: isDeadlineCard(collection, card),
+      isLimited: isLimitedCard(collection, card.id),
       isNew: recall === 'new',
       isRemembered: recall === 'remembered',
       dueDay: row?.dueDay ?? 0,

@@ -7,9 +7,9 @@ import { pickOutageOfWeek } from '#study/progress/course/outages.ts';
 import { computePuzzleProgress } from '#study/progress/course/puzzle-progress.ts';
 import { type Instant, type StudyDay, toStudyDay } from '#study/scheduling/study-day.ts';
 import { type Collection, type StudyRows, buildCollection } from './collection.ts';
-import { listCardsToRetry, countDueCards, sumDueCards } from './due-cards.ts';
+import { listCardsToRetry, countDueCards } from './due-cards.ts';
 import { type DayOffer, chooseDayOffers } from './offers.ts';
-import { type DayPlan, getDayPlan } from './day-plan.ts';
+import { type DayPlan, getDayPlan, listDayPractice } from './day-plan.ts';
 import { type Practice, listPractice, practiceRules } from './practice-queue.ts';
 import { hasStudyActivity } from './recent-days.ts';
 import { findRedo } from './redo.ts';
@@ -115,12 +115,6 @@ export function buildDayOverview(input: DayOverviewInput): DayOverview {
   };
 }
 
-const listDayPractice = ({ tasks }: DayPlan): readonly Practice[] =>
-  tasks.flatMap((task) => {
-    if (task.kind === 'practice') return [task.practice, ...task.morePractice];
-    return task.kind === 'practiceDone' ? task.handled : [];
-  });
-
 /** Finds an attempt that's half done or, once no practice is planned, the next entry that's due. */
 function findPracticeOffer(collection: Collection, plan: DayPlan): Practice | undefined {
   const topics = listDayPractice(plan).map(({ topic }) => topic);
@@ -134,13 +128,12 @@ function findPracticeOffer(collection: Collection, plan: DayPlan): Practice | un
   );
 }
 
-/** New cards are queued behind due cards, so they're only counted once nothing is due. */
+/** The queue only has new cards once the review is finished. */
 function countRemainingCards(
   collection: Collection | null,
   { open: openTasks }: DayPlan,
 ): DayOverview['remainingCounts'] {
   const toRetry = collection ? listCardsToRetry(collection).length : 0;
   if (!collection || openTasks.some(({ kind }) => kind === 'review')) return { due: 0, fresh: 0, toRetry };
-  const { entries, due } = getReviewQueue(collection);
-  return { due: countDueCards(collection), fresh: sumDueCards(due) > 0 ? 0 : entries.length, toRetry };
+  return { due: countDueCards(collection), fresh: getReviewQueue(collection).entries.length, toRetry };
 }

@@ -9,10 +9,10 @@ import { type Collection, memoisePerCollection } from './collection.ts';
 import { getDayBudget } from './day-budget.ts';
 import { isDayOff } from './days-off.ts';
 import type { Deadline } from './deadline.ts';
-import { sumDueCards } from './due-cards.ts';
 import { PROMPT_MINUTES } from './explain-prompts.ts';
 import { fitWork } from './fit-work.ts';
 import { hasOwedNewCards } from './owed-cards.ts';
+import type { Practice } from './practice-queue.ts';
 import { isBackFromBreak } from './recent-days.ts';
 import { getReviewQueue, buildReview } from './review.ts';
 import { type OpenTask, type ReviewTask, type Task, buildWorkTasks } from './tasks.ts';
@@ -55,6 +55,13 @@ export const getDayPlan = memoisePerCollection((collection): DayPlan => {
   };
 });
 
+/** Lists the practice that the day asks for, or that the learner has finished or put off. */
+export const listDayPractice = ({ tasks }: DayPlan): readonly Practice[] =>
+  tasks.flatMap((task) => {
+    if (task.kind === 'practice') return [task.practice, ...task.morePractice];
+    return task.kind === 'practiceDone' ? task.handled : [];
+  });
+
 export const findOpenReviewTask = (collection: Collection): ReviewTask | undefined =>
   getDayPlan(collection).open.find((task) => task.kind === 'review');
 
@@ -69,23 +76,18 @@ export const isInPlannedReview = (collection: Collection, cardId: string): boole
 /** The review is open while it has time for a card that's due, a new card that's owed or a prompt. */
 function buildReviewTask(collection: Collection): ReviewTask | undefined {
   const { entries, time } = getReviewQueue(collection);
-  const prompts = getDayBudget(collection).prompts.length;
-  const hasCards = hasRequiredCards(collection);
-  if (!hasCards && prompts === 0) return undefined;
-  const cards = hasCards ? entries.length : 0;
-  const answerCount = hasCards ? buildReview(collection).entries.length : 0;
-  const cardMinutes = Math.min(estimateReviewMinutes(answerCount), Math.ceil(time.leftMs / 60_000));
+  const cards = entries.some(({ isNew }) => !isNew) || hasOwedNewCards(collection) ? entries.length : 0;
+  const answerCount = cards > 0 ? buildReview(collection).entries.length : 0;
+  const leftMinutes = time.leftMs / 60_000;
+  const promptRoom = Math.floor((leftMinutes - (answerCount * SECONDS_PER_CARD) / 60) / PROMPT_MINUTES);
+  const prompts = Math.max(0, Math.min(getDayBudget(collection).prompts.length, promptRoom));
+  if (cards + prompts === 0) return undefined;
   return {
     kind: 'review',
     cards,
     retries: answerCount - cards,
     prompts,
     mayRunOutOfTime: 2 * answerCount > time.slots,
-    minutes: cardMinutes + prompts * PROMPT_MINUTES,
+    minutes: Math.min(estimateReviewMinutes(answerCount), Math.ceil(leftMinutes)) + prompts * PROMPT_MINUTES,
   };
-}
-
-function hasRequiredCards(collection: Collection): boolean {
-  const { entries, due } = getReviewQueue(collection);
-  return entries.length > 0 && (sumDueCards(due) > 0 || hasOwedNewCards(collection));
 }

@@ -7,7 +7,7 @@ import type { CardRow } from '#study/progress/projections/rows.ts';
 import { getNextShowDay, isBuried, isImpossibleDay } from '#study/scheduling/next-day.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { Collection } from './collection.ts';
-import { findDayAfter } from './practice-queue.ts';
+import { findDayAfter, listCoreSectionIds } from './practice-queue.ts';
 import { isReviewDay } from './recent-days.ts';
 import { countDaysPerReview } from './rhythm.ts';
 
@@ -36,7 +36,7 @@ function isHandledToday({ rows, today }: Collection, promptId: string): boolean 
 
 /** Lists the prompts that today's review has yet to ask, if it has the time. */
 export function listWaitingPrompts(collection: Collection): readonly ExplainPromptSummary[] {
-  const { deck, settings, studyRows, today } = collection;
+  const { deck, rows, settings, studyRows, today } = collection;
   if (!isReviewDay(studyRows.days, settings, today) || today < findNextAllowedDay(collection)) return [];
   const limit = Math.max(1, Math.floor(countDaysPerReview(settings, today) * getPromptRate(settings.minutesPerDay)));
   const getConceptDay = ({ concept }: ExplainPromptSummary): StudyDay =>
@@ -44,11 +44,15 @@ export function listWaitingPrompts(collection: Collection): readonly ExplainProm
       collection,
       deck.prompts.filter((prompt) => prompt.concept === concept),
     );
-  // The concept that was explained longest ago goes first, so that a new concept doesn't wait behind repeats.
+  const lastDay = findLastDay(collection, deck.prompts);
+  // Missed points don't go first twice running, or one hard prompt could keep out all the others.
+  const getRank = (prompt: ExplainPromptSummary): number =>
+    isPressing(collection, prompt) && rows.get(prompt.id)?.lastDay !== lastDay ? 0 : 1;
+  // Among equals, the concept that was explained longest ago goes first, so a new concept doesn't wait behind repeats.
   return deck.prompts
-    .map((prompt) => ({ prompt, dueDay: getPromptDueDay(collection, prompt) }))
+    .map((prompt) => ({ prompt, rank: getRank(prompt), dueDay: getPromptDueDay(collection, prompt) }))
     .filter(({ dueDay }) => dueDay <= today)
-    .sort((a, b) => getConceptDay(a.prompt) - getConceptDay(b.prompt) || a.dueDay - b.dueDay)
+    .sort((a, b) => a.rank - b.rank || getConceptDay(a.prompt) - getConceptDay(b.prompt) || a.dueDay - b.dueDay)
     .slice(0, Math.max(0, limit - countHandledPrompts(collection)))
     .map(({ prompt }) => prompt);
 }
@@ -64,12 +68,24 @@ export function findNextPromptDay(collection: Collection): StudyDay {
   return Math.max(tomorrow.today, findNextAllowedDay(tomorrow), Math.min(...dueDays));
 }
 
-/** A new prompt is due from the day after its concept's lesson. Returns `Infinity` until then, or if it's suspended. */
-function getPromptDueDay(collection: Collection, { id, concept }: ExplainPromptSummary): StudyDay {
+/** Whether it's the first prompt of a concept that hasn't been explained, or its last answer missed some points. */
+function isPressing({ deck, rows }: Collection, prompt: ExplainPromptSummary): boolean {
+  const siblings = deck.prompts.filter(({ concept }) => concept === prompt.concept);
+  if (siblings.some(({ id }) => rows.get(id)?.memory)) return Boolean(rows.get(prompt.id)?.missedPoints?.length);
+  return prompt === siblings.find(({ id }) => !rows.get(id)?.isSuspended);
+}
+
+/**
+ * A pressing prompt is due from the day after its concept's lesson, and the others from the day after the course's last
+ * section, so that prompts keep pace with the lessons. Returns `Infinity` until then, or if it's suspended.
+ */
+function getPromptDueDay(collection: Collection, prompt: ExplainPromptSummary): StudyDay {
   const { deck, rows, today } = collection;
+  const { id, concept } = prompt;
   const row = rows.get(id);
   if (row?.isSuspended) return Infinity;
-  const lessonDay = findDayAfter(deck.masteryGoals.find((goal) => goal.id === concept)?.lesson ?? [], collection);
+  const lesson = deck.masteryGoals.find((goal) => goal.id === concept)?.lesson ?? [];
+  const lessonDay = findDayAfter(isPressing(collection, prompt) ? lesson : listCoreSectionIds(collection), collection);
   const earliestDay = isHandledToday(collection, id) ? today + 1 : 0;
   return Math.max(lessonDay, (row && getNextShowDay(row, today)) ?? 0, earliestDay);
 }

@@ -11,7 +11,7 @@ import { type Collection, memoisePerCollection, getOwnCardRows, getPostponedCard
 import { listCardsToRetry, listDueCourseCards } from './due-cards.ts';
 import { fillSlots } from './time-budget.ts';
 import { getOpenMisses } from './missed-questions.ts';
-import { listAvailableCards, listUnstartedOwnCards } from './new-cards.ts';
+import { isLimitedCard, listAvailableCards, listUnstartedOwnCards } from './new-cards.ts';
 import { interleaveGroups, insertRetryCards } from './queue-order.ts';
 import { selectDueOwnCards, iterateImportedDueDays, selectNewOwnCards } from './own-cards.ts';
 import { getPlannedReviewCards } from './day-plan.ts';
@@ -51,13 +51,15 @@ export function buildFilteredReview(
     missed: fullReview.missed.filter(({ card }) => cardIds.has(card)),
     leftMs,
     forgetting: fullReview.forgetting,
-    reachesNewCardLimit: entries.filter(({ isNew }) => isNew).length >= maxNewCards,
+    reachesNewCardLimit:
+      entries.filter(({ card, isNew }) => isNew && isLimitedCard(collection, card)).length >= maxNewCards,
     isPartOfTodaysReview,
   };
 }
 
-/** Whether a card was started today, or postponed before its first grade. */
+/** Whether a card has used some of today's new-card limit: it was started, or postponed before its first grade. */
 export function isNewToday(collection: Collection, cardId: string): boolean {
+  if (!isLimitedCard(collection, cardId)) return false;
   const row = collection.rows.get(cardId);
   return row?.memory === null
     ? getPostponedCardRows(collection).includes(row)
@@ -122,6 +124,8 @@ function selectExtraCards(
     (id) => cardIds.has(id) && unstartedOwnIds.has(id),
     ownSelection.usedTextKeys,
   );
-  const newCards = [...newCourseCards, ...newOwnCards].slice(0, maxNewCards);
+  const candidates = [...newCourseCards, ...newOwnCards];
+  const excessCards = candidates.filter((id) => isLimitedCard(collection, id)).slice(maxNewCards);
+  const newCards = candidates.filter((id) => !excessCards.includes(id));
   return interleaveGroups(fillSlots({ due: dueCards, newCards }, slots, today), collection);
 }

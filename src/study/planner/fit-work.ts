@@ -4,10 +4,8 @@ export interface Timed {
   readonly minutes: number;
 }
 
-/** Lessons and practice get this much of the day, and more if the review doesn't need it. */
-export const WORK_SHARE = 1 / 2;
-/** Another piece of work is added while at least this much time is left, even if it takes a little longer. */
-export const MIN_MINUTES_FOR_WORK = 4;
+/** A piece of work that's longer than the time that's left is still added if at least this much is. */
+const MIN_MINUTES_FOR_WORK = 4;
 
 export const sumMinutes = (list: readonly Timed[]): number => list.reduce((sum, { minutes }) => sum + minutes, 0);
 
@@ -18,16 +16,11 @@ export const takeTurns = <Work>(first: readonly Work[], second: readonly Work[])
     ...second.slice(index, index + 1),
   ]);
 
-/** Takes work from the front of the queue while there's time. With `takesFirst`, the first piece needs no time. */
-export function fitWork<Work extends Timed>(
-  queue: readonly Work[],
-  minutes: number,
-  takesFirst = false,
-): readonly Work[] {
+/** Takes work from the front of the queue while there's time. */
+export function fitWork<Work extends Timed>(queue: readonly Work[], minutes: number): readonly Work[] {
   const fitted: Work[] = [];
   for (const work of queue) {
-    const hasTime = minutes - sumMinutes(fitted) >= MIN_MINUTES_FOR_WORK;
-    if (!hasTime && !(takesFirst && fitted.length === 0)) break;
+    if (minutes - sumMinutes(fitted) < Math.min(work.minutes, MIN_MINUTES_FOR_WORK)) break;
     fitted.push(work);
   }
   return fitted;

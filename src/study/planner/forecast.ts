@@ -4,7 +4,7 @@
  * passed.
  */
 import { QUIZ_MINUTES } from '#study/assessment/quiz-size.ts';
-import type { CourseStep } from '#study/progress/course/next-step.ts';
+import { type CourseStep, findLastFailure } from '#study/progress/course/next-step.ts';
 import { settingRules } from '#study/progress/log/settings.ts';
 import { withChosenMinutes } from '#study/progress/projections/chosen-minutes.ts';
 import { countCardSlots } from '#study/scheduling/review-time.ts';
@@ -14,7 +14,7 @@ import { type Collection, getOwnCardRows, memoisePerCollection } from './collect
 import { countMinutesSpent } from './day-budget.ts';
 import { gatherDueCards } from './due-cards.ts';
 import { PROMPT_MINUTES, getPromptRate } from './explain-prompts.ts';
-import { WORK_SHARE, fitWork, sumMinutes, takeTurns } from './fit-work.ts';
+import { fitWork, sumMinutes, takeTurns } from './fit-work.ts';
 import { listUnstartedOwnCards } from './new-cards.ts';
 import { listPractice, type Practice, practiceRules } from './practice-queue.ts';
 import { type Lesson, type Work, getDayWork, selectDuePractice, toLesson, yieldToLessons } from './work.ts';
@@ -36,16 +36,20 @@ export function* forecastDays(collection: Collection, minutes: number, days: rea
   const { newCardsPerDay } = minutes === settings.minutesPerDay ? settings : withChosenMinutes(settings, minutes);
   const { steps, deadline, ...start } = getDayWork(collection);
   let { isPracticeNext, isWorkOverdue, rationedDay } = start;
-  let lessons: readonly Lesson[] = steps.map(toLesson);
+  let lessons: readonly Lesson[] = steps.filter((step) => !findLastFailure(step, studyRows)).map(toLesson);
   // Tomorrow's list includes today's results.
   let practice = listPractice({ ...collection, today: today + 1 });
   const cards = startCardForecast(collection, newCardsPerDay);
   const known = new Set(studyRows.known);
   const own = countOwnCards(collection);
-  const ownCardCount = own.due + Math.min(own.unstarted / days.length, newCardsPerDay / 2);
+  const ownCardCount = own.due + Math.min(own.unstarted / days.length, newCardsPerDay);
   const promptMinutes = collection.deck.prompts.length > 0 ? PROMPT_MINUTES * getPromptRate(minutes) : 0;
   const getWorkLeft = (day: StudyDay): WorkLeft => ({
-    steps: lessons.map(({ step }) => step),
+    steps: steps.filter(
+      (step) =>
+        lessons.some((lesson) => lesson.step === step) ||
+        (step.kind === 'check' && practice.some((entry) => entry.kind === 'check' && entry.module === step.module.id)),
+    ),
     practice: practice.filter((entry) => entry.dueDay <= day || entry.kind !== 'quiz' || !entry.part.retake),
     unlearnedConcepts: cards.listUnlearnedConcepts(),
   });
@@ -55,12 +59,12 @@ export function* forecastDays(collection: Collection, minutes: number, days: rea
     const dayMinutes = day === today ? minutes - countMinutesSpent(collection) : minutes;
     const due = yieldToLessons(selectDuePractice(practice, day, deadline), lessons, day - rationedDay);
     const queue = isPracticeNext ? takeTurns<Work>(due, lessons) : takeTurns<Work>(lessons, due);
-    const sureWork = fitWork(queue, WORK_SHARE * dayMinutes, isWorkOverdue);
+    const sureWork = isWorkOverdue ? queue.slice(0, 1) : [];
     const freeMinutes = dayMinutes - sumMinutes(sureWork) - promptMinutes;
     const slots = Math.max(0, Math.floor(freeMinutes / cards.minutesPerCard));
-    const ownSlots = Math.floor(Math.min(ownCardCount, slots / 2));
+    const ownSlots = Math.floor(Math.min(ownCardCount, slots / (queue.length > 0 ? 4 : 2)));
     const reviewedCount = cards.review(day, slots - ownSlots, known);
-    const reviewMinutes = Math.min(slots, reviewedCount + ownCardCount) * cards.minutesPerCard;
+    const reviewMinutes = (reviewedCount + ownSlots) * cards.minutesPerCard;
     const done = [...sureWork, ...fitWork(queue.slice(sureWork.length), freeMinutes - reviewMinutes)];
 
     for (const work of done) {

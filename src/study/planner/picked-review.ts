@@ -6,10 +6,9 @@ import { getCardRecall } from '#study/progress/mastery/cards-part.ts';
 import { countDaysSinceGrade } from '#study/scheduling/card-schedule.ts';
 import { selectMeasuredCards } from '#study/scheduling/concept-memory.ts';
 import { recallProbability } from '#study/scheduling/forgetting-curve.ts';
-import { computeForgettingRatio } from '#study/scheduling/forgetting-ratio.ts';
 import { type Collection, isCardRowCurrent } from './collection.ts';
 import { getOpenMisses } from './missed-questions.ts';
-import type { Review } from './review.ts';
+import { type Review, getForgettingRatio } from './review.ts';
 import { type WeakIdea, findCaseToRetry } from './weak-ideas.ts';
 
 export const PICKED_REVIEW_MINUTES = 5;
@@ -62,12 +61,12 @@ export function pickCardsForConcept({ deck, rows, today }: Collection, conceptId
 
 /** The IDs come from a link, so any that aren't active cards of the course are left out. */
 export function buildPickedReview(collection: Collection, cardIds: readonly string[]): Review {
-  const { cards, rows, studyRows } = collection;
+  const { cards, rows } = collection;
   const ids = [...new Set(cardIds)].filter((id) => cards.has(id) && !rows.get(id)?.isSuspended);
   return {
     entries: ids.map((card) => ({ card, isNew: !rows.get(card)?.memory })),
     missed: getOpenMisses(collection).filter(({ card }) => ids.includes(card)),
     leftMs: PICKED_REVIEW_MINUTES * 60_000,
-    forgetting: computeForgettingRatio(studyRows.cardRows),
+    forgetting: getForgettingRatio(collection),
   };
 }

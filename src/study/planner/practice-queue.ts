@@ -1,11 +1,14 @@
 /**
- * Lists the practice: each concept's quiz and puzzle, the cases and the exam. The list is the one from the start
- * of the day, so that nothing the learner does today can add to it and reopen a finished day.
+ * Lists the practice: failed checks, each concept's quiz and puzzle, the cases and the exam. The list is the one from
+ * the start of the day, so that nothing the learner does today can add to it and reopen a finished day.
  */
-import type { MasteryGoal, MasteryPuzzle } from '#content/compiled.ts';
+import type { MasteryGoal, MasteryPuzzle, ModuleSummary } from '#content/compiled.ts';
 import type { CaseMetadata } from '#content/questions/case.ts';
 import { CASE_MINUTES, findCaseRecord, isPairWaiting, isWaitingToReturn } from '#study/assessment/cases/case-record.ts';
+import type { Score } from '#study/assessment/attempt.ts';
+import { CHECK_MINUTES } from '#study/assessment/check-size.ts';
 import { QUIZ_MINUTES, countExamCases, countExamItems, estimateExamMinutes } from '#study/assessment/quiz-size.ts';
+import { findPendingCheckStep } from '#study/progress/course/next-step.ts';
 import { findSolvedDay } from '#study/progress/course/puzzle-progress.ts';
 import {
   EXAM_TOPIC,
@@ -21,6 +24,9 @@ import type { QuizResult } from '#study/progress/projections/rows.ts';
 import { isImpossibleDay } from '#study/scheduling/next-day.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { Collection } from './collection.ts';
+import { computeDeadline } from './deadline.ts';
+import { listStudiedDays } from './recent-days.ts';
+import { isRetakeUrgent } from './retake.ts';
 
 /** A quiz's `part` is the quiz as it stood this morning. */
 export type Practice = {
@@ -36,6 +42,7 @@ export type Practice = {
   /** The number of answers in an unfinished attempt. */
   readonly answered: number;
 } & (
+  | { readonly kind: 'check'; readonly module: string; readonly lastScore: Score }
   | { readonly kind: 'quiz'; readonly concept: MasteryGoal; readonly part: QuizPart }
   | { readonly kind: 'puzzle'; readonly concept: MasteryGoal; readonly puzzle: MasteryPuzzle }
   | { readonly kind: 'case'; readonly isReturn: boolean }
@@ -46,23 +53,35 @@ interface PracticeRules {
   readonly listEntries: (collection: Collection) => readonly (Practice | undefined)[];
   /** Lists the days on which the learner did this kind, which decide whether practice or a lesson is next. */
   readonly listDays: (collection: Collection) => readonly StudyDay[];
-  /** Whether a retake keeps its lesson's place in the queue, so that it doesn't wait behind later concepts' practice. */
-  readonly keepsPlace: boolean;
+  /** Its place in the queue. With its lesson's place, a retake doesn't wait behind later concepts' practice. */
+  readonly place: 'first' | 'lesson' | 'dueDay';
   readonly isNeededForDeadline: boolean;
   /** Whether it gives its turns to the lessons on the day after any rationed practice. */
   readonly isRationed: boolean;
-  /** Whether Today offers the next entry when it isn't a task. Puzzles have an offer of their own. */
+  /** Whether Today offers the next entry when it isn't a task. Puzzles and checks have offers of their own. */
   readonly isOffered: boolean;
 }
 
 /** To add a kind, see docs/how-to/add-a-kind-of-practice.md. */
 export const practiceRules: Readonly<Record<Practice['kind'], PracticeRules>> = {
+  check: {
+    listEntries: (collection) => collection.studyRows.modules.map((module) => findRetake(module, collection)),
+    // The days' rows count every check as a lesson, so both sides have had a turn.
+    listDays: ({ studyRows: { checks } }) => {
+      const finished = checks.filter(({ result }) => result);
+      return finished.flatMap((row) => (row === finished.find(({ module }) => module === row.module) ? [] : row.day));
+    },
+    place: 'first',
+    isNeededForDeadline: true,
+    isRationed: false,
+    isOffered: false,
+  },
   quiz: {
     listEntries: (collection) => collection.deck.masteryGoals.map((concept) => findQuiz(concept, collection)),
     // The mixed quiz is never planned, but it counts as a turn.
     listDays: ({ studyRows }) =>
       studyRows.quizHistory.results.flatMap(({ topic, day }) => (topic === EXAM_TOPIC ? [] : day)),
-    keepsPlace: true,
+    place: 'lesson',
     isNeededForDeadline: true,
     isRationed: false,
     isOffered: true,
@@ -73,7 +92,7 @@ export const practiceRules: Readonly<Record<Practice['kind'], PracticeRules>> = 
       deck.masteryGoals.flatMap(({ puzzles }) =>
         puzzles.flatMap((item) => findSolvedDay(item, studyRows.puzzles) ?? []),
       ),
-    keepsPlace: false,
+    place: 'dueDay',
     isNeededForDeadline: true,
     isRationed: false,
     isOffered: false,
@@ -82,7 +101,7 @@ export const practiceRules: Readonly<Record<Practice['kind'], PracticeRules>> = 
     listEntries: (collection) => collection.deck.cases.map((item) => findCaseEntry(item, collection)),
     listDays: ({ studyRows }) =>
       (studyRows.practice?.cases ?? []).flatMap(({ first, latest }) => [first.day, latest.day]),
-    keepsPlace: false,
+    place: 'dueDay',
     isNeededForDeadline: false,
     isRationed: true,
     isOffered: true,
@@ -90,7 +109,7 @@ export const practiceRules: Readonly<Record<Practice['kind'], PracticeRules>> = 
   exam: {
     listEntries: (collection) => [findExam(collection)],
     listDays: listExamDays,
-    keepsPlace: false,
+    place: 'dueDay',
     isNeededForDeadline: true,
     isRationed: false,
     isOffered: true,
@@ -108,7 +127,7 @@ export function listPractice(collection: Collection): readonly Practice[] {
     const index = postponed.findIndex((entry) => entry.topic === topic && entry.day >= dueDay);
     const day = postponed[index]?.day;
     if (day !== undefined) return Math.min(day, today) + 1 + (index + 1) / (postponed.length + 1);
-    return practiceRules[kind].keepsPlace ? findDayAfter(lesson, collection) : dueDay;
+    return { first: -1, lesson: findDayAfter(lesson, collection), dueDay }[practiceRules[kind].place];
   };
   const getCoursePosition = ({ concept }: Practice): number =>
     concept ? deck.masteryGoals.indexOf(concept) : Infinity;
@@ -124,6 +143,41 @@ export function findDayAfter(lesson: readonly string[], { studyRows, today }: Co
   if (!Number.isFinite(lastDay)) return Infinity;
   // If a wrong clock put the lesson in the future, the wait could otherwise last for years.
   return isImpossibleDay(lastDay, today) ? 0 : lastDay + 1;
+}
+
+export const listCoreSectionIds = ({ studyRows }: Collection): readonly string[] =>
+  studyRows.modules.flatMap(({ sections }) => sections.map(({ id }) => id));
+
+/** Returns the ID of the module that an entry belongs to, if it has one. */
+export const getPracticeModule = (practice: Practice): string | undefined =>
+  'module' in practice ? practice.module : practice.concept?.module;
+
+/**
+ * Once its module's sections are done, a failed check is due from the second study day after it, so that a review can
+ * go over the mistakes first.
+ */
+function findRetake(module: ModuleSummary, collection: Collection): Practice | undefined {
+  const { studyRows, today } = collection;
+  const attempts = studyRows.checks.filter((row) => row.module === module.id && row.result);
+  const earlier = attempts.filter(({ day }) => day !== today);
+  const failure = earlier.at(-1);
+  if (!failure?.result || module.checkItemCount === 0 || earlier.some(({ result }) => result?.passed)) return undefined;
+  const canWait = !isImpossibleDay(failure.day, today) && !isRetakeUrgent(module, computeDeadline(collection));
+  const laterVisits = listStudiedDays(studyRows.days, today).flatMap(({ day }) => (day > failure.day ? day : []));
+  const lesson = module.sections.map(({ id }) => id);
+  const step = findPendingCheckStep(module, studyRows);
+  return {
+    kind: 'check',
+    module: module.id,
+    lastScore: failure.result,
+    topic: `check-${module.id}`,
+    minutes: CHECK_MINUTES,
+    concept: null,
+    lesson,
+    dueDay: Math.max(findDayAfter(lesson, collection), canWait ? Math.min(today, ...laterVisits) + 1 : today),
+    isFinishedToday: attempts.length > earlier.length,
+    answered: step?.openAttempt?.answers.length ?? 0,
+  };
 }
 
 /** After its lesson, a quiz is due if it hasn't been taken, on the day after a failure, and when a pass ends. */
@@ -180,7 +234,7 @@ function findCaseEntry(item: CaseMetadata, collection: Collection): Practice | u
 export function findExam(collection: Collection): Practice | undefined {
   const { deck, studyRows, today } = collection;
   const itemCount = countExamItems(deck.masteryGoals);
-  const lesson = studyRows.modules.flatMap(({ sections }) => sections.map(({ id }) => id));
+  const lesson = listCoreSectionIds(collection);
   const dueDay = findDayAfter(lesson, collection);
   const results = listResults(studyRows.quizHistory, EXAM_TOPIC, today);
   const isFinishedToday = results.some(({ day }) => day === today);

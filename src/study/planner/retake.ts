@@ -1,4 +1,4 @@
-/** Decides when a failed check can come back. `listCourseSteps` puts it after every other step. */
+/** Decides whether a check can be offered on the day that it was failed. After that, it's one of the practice entries. */
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Attempt } from '#study/assessment/attempt.ts';
 import { findLastFailure, type CourseStep } from '#study/progress/course/next-step.ts';

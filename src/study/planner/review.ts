@@ -19,6 +19,7 @@ import {
 } from './time-budget.ts';
 import { gatherNewCards, selectEarlyCards } from './new-cards.ts';
 import { interleaveGroups, insertRetryCards } from './queue-order.ts';
+import { getDayWork } from './work.ts';
 
 export interface Review {
   readonly entries: readonly QueuedCard[];
@@ -26,7 +27,7 @@ export interface Review {
   readonly missed: readonly MissedQuestion[];
   /** The review time left today. */
   readonly leftMs: number;
-  /** The learner's ratio of actual to expected misses, from `computeForgettingRatio`. */
+  /** The ratio of actual to expected misses to schedule for, from `getForgettingRatio`. */
   readonly forgetting: number;
 }
 
@@ -48,41 +49,42 @@ function toReview(collection: Collection, { entries, due, time }: ReviewQueue): 
     entries: insertRetryCards(entries, listCardsToRetry(collection), time.leftMs),
     missed: due.missed,
     leftMs: time.leftMs,
-    forgetting: computeForgettingRatio(collection.studyRows.cardRows),
+    forgetting: getForgettingRatio(collection),
   };
 }
+
+/** On the course, the ratio doesn't apply, because shorter intervals would take the time that the work needs. */
+export const getForgettingRatio = (collection: Collection): number =>
+  getDayWork(collection).isOnCourse ? 1 : computeForgettingRatio(collection.studyRows.cardRows);
 
 /** Returns the day's review entries without retries, along with the candidates they were chosen from. */
 export const getReviewQueue = memoisePerCollection((collection): ReviewQueue => buildQueue(collection, false));
 
-interface GatheredCards {
+interface ReviewQueue {
   readonly time: ReviewTimeBudget;
   readonly due: DueCards;
-  /** The IDs of the new cards. */
-  readonly newCards: readonly string[];
-}
-
-interface ReviewQueue extends GatheredCards {
   readonly entries: readonly QueuedCard[];
 }
 
 /** An extra review gets a whole day's minutes, has no new cards, and doesn't wait for the weekly review day. */
 function buildQueue(collection: Collection, isExtra: boolean): ReviewQueue {
-  const gatheredCards = gatherCards(collection, isExtra);
-  return { ...gatheredCards, entries: interleaveGroups(limitToTimeBudget(collection, gatheredCards), collection) };
-}
-
-/** Finds the time that's left, the due cards, and the day's share of new cards. */
-function gatherCards(collection: Collection, isExtra: boolean): GatheredCards {
   const time = isExtra ? createTimeBudget(collection.settings.minutesPerDay * 60_000) : getRemainingBudget(collection);
   const due = gatherDueCards(collection, isExtra ? collection.today : getDueCutoffDay(collection), time.slots);
-  const newCards = isExtra ? [] : gatherNewCards(collection, due, time.slots);
-  return { time, due, newCards };
+  const groups = selectCards(collection, { time, due }, () => !isExtra);
+  return { time, due, entries: interleaveGroups(groups, collection) };
 }
 
-/** Limits the learner's own cards to their share of the time, and then limits all the cards to the total time. */
-function limitToTimeBudget(collection: Collection, { time, due, newCards }: GatheredCards): CardGroups {
+/**
+ * Limits the learner's own cards to their share of the time, and then limits all the cards to the total time. New cards
+ * are only chosen from those that `isEligible` accepts.
+ */
+export function selectCards(
+  collection: Collection,
+  { time, due }: Omit<ReviewQueue, 'entries'>,
+  isEligible: (cardId: string) => boolean,
+): CardGroups {
   if (!hasTimeForCard(time.leftMs)) return [];
+  const newCards = gatherNewCards(collection, due, time.slots, isEligible);
   const newCourseCards = newCards.filter((id) => !isOwnCardId(id));
   const ownSlots = countOwnCardSlots(time, due.course.length + newCourseCards.length);
   const dueOwnCards = due.own.slice(0, ownSlots);
@@ -91,7 +93,7 @@ function limitToTimeBudget(collection: Collection, { time, due, newCards }: Gath
   const candidates = {
     due: [...due.course, ...dueOwnCards],
     newCards: newCards.filter((id) => !excessOwnCards.includes(id)),
-    earlyNewCards: selectEarlyCards(collection, due, newCourseCards),
+    earlyNewCards: selectEarlyCards(collection, newCourseCards),
   };
   return fillSlots(candidates, time.slots, collection.today);
 }

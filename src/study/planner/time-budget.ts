@@ -8,45 +8,49 @@ import type { QueuedCard } from '#study/scheduling/session.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { type Collection, getPostponedCardRows } from './collection.ts';
 import { getDayBudget, getReviewMsSpent } from './day-budget.ts';
+import { PROMPT_MINUTES } from './explain-prompts.ts';
+import { getMaxDayMinutes } from './rhythm.ts';
+import { getDayWork } from './work.ts';
 
 export interface ReviewTimeBudget {
   /** The review time left today. */
   readonly leftMs: number;
-  /** The number of slots in the whole day. */
-  readonly totalSlots: number;
   /** The number of slots left. */
   readonly slots: number;
-  /** How many course cards have been reviewed or postponed today. */
-  readonly courseSlotsUsed: number;
+  /** How many of them are left of the own cards' share. */
+  readonly ownSlots: number;
+  /** The time that the lessons, the practice and a prompt need, in slots. */
+  readonly workSlots: number;
 }
 
+const OWN_SHARE = 1 / 2;
+const OWN_SHARE_ON_COURSE = 1 / 4;
+
 export function createTimeBudget(leftMs: number): ReviewTimeBudget {
-  return { leftMs, totalSlots: countCardSlots(leftMs), slots: countCardSlots(leftMs), courseSlotsUsed: 0 };
+  const slots = countCardSlots(leftMs);
+  return { leftMs, slots, ownSlots: Math.ceil(OWN_SHARE * slots), workSlots: 0 };
 }
 
 /** Returns the time and slots left today. A postponed card uses up a slot, or a finished review would fill up again. */
 export function getRemainingBudget(collection: Collection): ReviewTimeBudget {
-  const { cards, studyRows, today } = collection;
-  const { leftMs, totalSlots } = createTimeBudget(getDayBudget(collection).reviewMinutes * 60_000);
+  const { cards, settings, studyRows, today } = collection;
+  const { isOnCourse, neededMinutes } = getDayWork(collection);
+  const wholeDay = createTimeBudget(getDayBudget(collection).reviewMinutes * 60_000);
   const reviewedRows = studyRows.cardRows.filter(({ reviewDay }) => reviewDay === today);
   const usedRows = [...reviewedRows, ...getPostponedCardRows(collection)];
+  const quarterSlots = countCardSlots(OWN_SHARE_ON_COURSE * getMaxDayMinutes(settings, today) * 60_000);
+  const ownSlots = isOnCourse ? quarterSlots : wholeDay.ownSlots;
   return {
-    leftMs: leftMs - getReviewMsSpent(collection),
-    totalSlots,
-    slots: Math.max(0, totalSlots - usedRows.length),
-    courseSlotsUsed: usedRows.filter(({ card }) => cards.has(card)).length,
+    leftMs: wholeDay.leftMs - getReviewMsSpent(collection),
+    slots: Math.max(0, wholeDay.slots - usedRows.length),
+    ownSlots: ownSlots - usedRows.filter(({ card }) => !cards.has(card)).length,
+    workSlots: isOnCourse ? countCardSlots((neededMinutes + PROMPT_MINUTES) * 60_000) : 0,
   };
 }
 
-/**
- * Returns how many of the remaining slots own cards may use. Half of the day's slots are reserved for course cards,
- * however many own cards are waiting, but own cards get any that the course doesn't need.
- */
-export const countOwnCardSlots = (
-  { totalSlots, slots, courseSlotsUsed }: ReviewTimeBudget,
-  waitingCourseCards: number,
-): number =>
-  Math.max(0, slots - Math.min(waitingCourseCards, Math.max(0, Math.floor(totalSlots / 2) - courseSlotsUsed)));
+/** Returns how many of the remaining slots own cards may use: their share, or else any that nothing else needs. */
+export const countOwnCardSlots = ({ slots, ownSlots, workSlots }: ReviewTimeBudget, courseCardCount: number): number =>
+  Math.max(0, Math.min(slots, ownSlots), slots - courseCardCount - workSlots);
 
 export interface ReviewCandidates {
   readonly due: readonly ReviewCard[];
@@ -60,9 +64,8 @@ export interface ReviewCandidates {
 export type CardGroups = readonly (readonly QueuedCard[])[];
 
 /**
- * Fills the slots with four groups, in this order: cards that the learner was sure about but got wrong, early new
- * cards, cards that were missed last time, and the rest. The most overdue cards go first, and the other new cards get
- * any slots that are left.
+ * Fills the slots with five groups, in this order: early new cards, cards that the learner was sure about but got
+ * wrong, cards that were missed last time, the other due cards and the other new cards. The most overdue go first.
  */
 export function fillSlots(
   { due, newCards, earlyNewCards = [] }: ReviewCandidates,
@@ -85,9 +88,10 @@ export function fillSlots(
     );
   const laterNewCards = newCards.filter((id) => !earlyNewCards.includes(id));
   return [
-    takeDue((row) => row.isSureAndWrong),
     take(earlyNewCards, true),
+    takeDue((row) => row.isSureAndWrong),
     takeDue((row) => !row.isSureAndWrong && row.isMissedOnLastDay),
-    [...takeDue((row) => !row.isSureAndWrong && !row.isMissedOnLastDay), ...take(laterNewCards, true)],
+    takeDue((row) => !row.isSureAndWrong && !row.isMissedOnLastDay),
+    take(laterNewCards, true),
   ];
 }

@@ -1,17 +1,19 @@
 /**
  * Lists the day's *work*: the lessons and practice that share its minutes with the review. A lesson here is a step of
- * the course, so a section or a check. Each piece counts as its estimate, however long it really takes.
+ * the course, so a section or a first attempt at a check. Each piece counts as its estimate, however long it really takes.
  */
 import type { SectionSummary } from '#content/compiled.ts';
-import { ITEMS_PER_CHECK } from '#study/assessment/check-size.ts';
+import { CHECK_MINUTES, ITEMS_PER_CHECK } from '#study/assessment/check-size.ts';
 import { type FinishedStep, listStepsFinishedOn } from '#study/progress/course/finished-steps.ts';
-import type { CourseStep } from '#study/progress/course/next-step.ts';
+import { type CourseStep, findLastFailure } from '#study/progress/course/next-step.ts';
+import { findSectionDoneDay } from '#study/progress/course/section-done-day.ts';
+import { findCourseFinishingPass } from '#study/progress/course/standing.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { type Collection, memoisePerCollection } from './collection.ts';
 import { computeDeadline, type Deadline, listNextSteps } from './deadline.ts';
-import { listPractice, type Practice, practiceRules } from './practice-queue.ts';
-import { getLastVisit } from './recent-days.ts';
-import { isFailedToday } from './retake.ts';
+import { sumMinutes } from './fit-work.ts';
+import { type Practice, getPracticeModule, listCoreSectionIds, listPractice, practiceRules } from './practice-queue.ts';
+import { getLastVisit, listStudiedDays } from './recent-days.ts';
 
 export type Lesson<Step = CourseStep> = { readonly kind: 'lesson'; readonly step: Step; readonly minutes: number };
 export type Work = Lesson | Practice;
@@ -30,30 +32,42 @@ export interface DayWork {
   readonly isPracticeNext: boolean;
   /** The last day before today that had rationed practice, or 0. */
   readonly rationedDay: StudyDay;
-  /** Whether neither today nor the last visit has had any work. */
+  /** Whether a piece goes ahead of the review, because neither today nor the last visit has had any. */
   readonly isWorkOverdue: boolean;
+  /** Whether work is waiting, and the learner has a deadline or did some on one of their last few visits. */
+  readonly isOnCourse: boolean;
+  /** The time for all the work that's waiting or was done today. It never falls, or own cards would reopen a review. */
+  readonly neededMinutes: number;
 }
 
-const QUESTIONS_PER_MINUTE = 2;
+const VISITS_ON_COURSE = 3;
 
 export const getDayWork = memoisePerCollection((collection): DayWork => {
   const { studyRows, ownCardIds, today } = collection;
   const deadline = computeDeadline(collection);
   const steps = listNextSteps(studyRows, deadline);
   const isCourseAnOffer = ownCardIds.length > 0 && !deadline && !hasStartedCourse(collection);
-  const lessons = isCourseAnOffer ? [] : steps.filter((step) => !isFailedToday(step, studyRows, today)).map(toLesson);
-  const finishedLessons = listStepsFinishedOn(today, studyRows).map(toLesson);
+  const lessons = isCourseAnOffer ? [] : steps.filter((step) => !findLastFailure(step, studyRows)).map(toLesson);
 
   const postponed = (studyRows.practice?.postponed ?? []).filter(({ day }) => day === today);
   const isHandled = ({ topic, isFinishedToday }: Practice): boolean =>
     isFinishedToday || postponed.some((entry) => entry.topic === topic);
   const allPractice = listPractice(collection);
   const handledPractice = allPractice.filter(isHandled);
+  const retakenModules = handledPractice.filter(({ kind }) => kind === 'check').map(getPracticeModule);
+  const finishedLessons = listStepsFinishedOn(today, studyRows)
+    .filter(({ kind, module }) => kind !== 'check' || !retakenModules.includes(module.id))
+    .map(toLesson);
+  const done = [...finishedLessons, ...handledPractice];
 
-  const { lessonDay, practiceDay, rationedDay } = findLastWorkDays(collection);
+  const { lessonDay, practiceDay, postponedDay, rationedDay } = findLastWorkDays(collection);
   const waiting = selectDuePractice(allPractice, today, deadline).filter((entry) => !isHandled(entry));
+  const neededMinutes = hasCourseMovedToday(collection) ? Infinity : sumMinutes([...lessons, ...waiting, ...done]);
+  const workDay = Math.max(lessonDay, practiceDay);
+  const visitsWithoutWork = listStudiedDays(studyRows.days, today - 1).filter(({ day }) => day > workDay).length;
+  const isOnCourse = neededMinutes > 0 && (deadline !== null || visitsWithoutWork < VISITS_ON_COURSE);
+  const hadNoWork = done.length === 0 && Math.max(workDay, postponedDay) < getLastVisit(studyRows.days, today);
   const lessonLead = finishedLessons.length - handledPractice.length;
-  const hasWorkedToday = finishedLessons.length + handledPractice.length > 0;
   return {
     deadline,
     steps,
@@ -61,11 +75,19 @@ export const getDayWork = memoisePerCollection((collection): DayWork => {
     finishedLessons,
     practice: postponed.length > 0 ? [] : yieldToLessons(waiting, lessons, today - rationedDay),
     handledPractice,
-    isPracticeNext: lessonLead === 0 ? practiceDay < lessonDay : lessonLead > 0,
+    isPracticeNext: lessonLead === 0 ? Math.max(practiceDay, postponedDay) < lessonDay : lessonLead > 0,
     rationedDay,
-    isWorkOverdue: !hasWorkedToday && Math.max(lessonDay, practiceDay) < getLastVisit(studyRows.days, today),
+    // Someone who has left the course for their own cards gets all their time back.
+    isWorkOverdue: hadNoWork && (isOnCourse || ownCardIds.length === 0),
+    isOnCourse,
+    neededMinutes,
   };
 });
+
+/** A skip or a pass can remove any number of lessons without using their time. */
+const hasCourseMovedToday = (collection: Collection): boolean =>
+  findCourseFinishingPass(collection.studyRows)?.day === collection.today ||
+  listCoreSectionIds(collection).some((id) => findSectionDoneDay(collection.studyRows, id) === collection.today);
 
 /** Keeps the longest wait first, except that what a deadline needs goes ahead. */
 export function selectDuePractice(
@@ -77,9 +99,9 @@ export function selectDuePractice(
   return practice.filter(({ dueDay }) => dueDay <= day).sort((a, b) => Number(isAhead(b)) - Number(isAhead(a)));
 }
 
-/** One module's deadline only needs the practice for that module's concepts. */
-export const isNeededFor = ({ module }: Deadline, { kind, concept }: Practice): boolean =>
-  practiceRules[kind].isNeededForDeadline && (!module || module.id === concept?.module);
+/** One module's deadline only needs that module's practice. */
+export const isNeededFor = ({ module }: Deadline, practice: Practice): boolean =>
+  practiceRules[practice.kind].isNeededForDeadline && (!module || module.id === getPracticeModule(practice));
 
 /**
  * On the day after rationed practice, the queue stops at the next such entry, and the lessons get its turns. Otherwise
@@ -98,14 +120,14 @@ type TimedStep = { readonly kind: 'check' } | { readonly kind: 'section'; readon
 
 /** A step counts in full on the day that it's finished, so that the plan doesn't change while it's under way. */
 export function toLesson<Step extends TimedStep>(step: Step): Lesson<Step> {
-  const minutes = step.kind === 'section' ? step.section.minutes : ITEMS_PER_CHECK / QUESTIONS_PER_MINUTE;
-  return { kind: 'lesson', step, minutes };
+  return { kind: 'lesson', step, minutes: step.kind === 'section' ? step.section.minutes : CHECK_MINUTES };
 }
 
 /** Estimates the time needed to finish a step, in whole minutes. */
 export function estimateStepMinutes(step: CourseStep): number {
   if (step.kind === 'check') {
-    return Math.max(1, Math.ceil((ITEMS_PER_CHECK - (step.openAttempt?.answers.length ?? 0)) / QUESTIONS_PER_MINUTE));
+    const itemsLeft = ITEMS_PER_CHECK - (step.openAttempt?.answers.length ?? 0);
+    return Math.max(1, Math.ceil((CHECK_MINUTES * itemsLeft) / ITEMS_PER_CHECK));
   }
   const { minutes, steps: lessonStepCount } = step.section;
   // Subtract the part that's already done: `step.at` lesson steps. The cards at the end of the section count as one
@@ -122,16 +144,16 @@ function hasStartedCourse({ studyRows: { days, sections, begun, openAttempts }, 
   ].some((day) => day < today);
 }
 
-/** Finds the last days before today that had a lesson, any practice and rationed practice, or 0 if there was none. */
-function findLastWorkDays(collection: Collection): Record<'lessonDay' | 'practiceDay' | 'rationedDay', StudyDay> {
+/** Finds the last day before today that had each of these, or 0 if there was none. */
+function findLastWorkDays(collection: Collection) {
   const { days, practice } = collection.studyRows;
   const findLast = (list: readonly StudyDay[]): StudyDay =>
     Math.max(0, ...list.filter((day) => day < collection.today));
   const rules = Object.values(practiceRules);
-  const postponedDays = (practice?.postponed ?? []).map(({ day }) => day);
   return {
     lessonDay: findLast(days.filter((row) => row.sectionsRead + row.checksFinished > 0).map(({ day }) => day)),
-    practiceDay: findLast([...postponedDays, ...rules.flatMap(({ listDays }) => listDays(collection))]),
+    practiceDay: findLast(rules.flatMap(({ listDays }) => listDays(collection))),
+    postponedDay: findLast((practice?.postponed ?? []).map(({ day }) => day)),
     rationedDay: findLast(rules.flatMap(({ isRationed, listDays }) => (isRationed ? listDays(collection) : []))),
   };
 }

@@ -8,6 +8,7 @@ import {
   closingSection,
   coreSections,
   deck,
+  holdNewCards,
   learner,
   modules,
   readNextStepPath,
@@ -35,6 +36,7 @@ describe('the course task', () => {
     ['skipped', () => learner.skip('5.1')],
     ['covered by a passed check', () => learner.check('5.1', 9)],
   ])('is neither completed nor moved by going back to a section that was %s', async (_description, finishSection) => {
+    await holdNewCards();
     await finishSection();
     const thirdModuleStart = coreSections.find(({ module }) => module === '5.3')!;
     await startSection(thirdModuleStart);
@@ -48,6 +50,7 @@ describe('the course task', () => {
   });
 
   test('is neither completed nor moved by repeating a passed check', async () => {
+    await holdNewCards();
     await learner.check('5.1', 9);
     const thirdModuleStart = coreSections.find(({ module }) => module === '5.3')!;
     await startSection(thirdModuleStart);

@@ -152,9 +152,9 @@ describe('the review', () => {
 
   test('stays open for a concept that a new learner has kept, after both a card and a section', async () => {
     await learner.log({ kind: 'conceptKept', concept: 'raft' });
+    const { length } = await readReviewCards();
     await learner.review(1);
-    // One of the day's ten new cards has been answered.
-    expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', cards: 9 });
+    expect((await readPlan()).open[0]).toMatchObject({ kind: 'review', cards: length - 1 });
     await learner.take((await readPlan()).step!);
     await expectCountdown();
   });
@@ -195,19 +195,24 @@ describe('the review', () => {
     expect(describeUpcomingPlan((await learner.day()).collection!)).toBe('');
   });
 
-  test('asks sure-and-wrong cards, two new cards, the last misses, and then the backlog', async () => {
-    await passCourse();
-    const [missed = '', sureAndWrong = '', ...backlog] = deck.cards.slice(0, 60).map(({ id }) => id);
+  test('asks a read lesson’s cards, sure-and-wrong ones, the last misses, the backlog, and then unread cards', async () => {
+    const [missed = '', sureAndWrong = '', ...backlog] = deck.cards.slice(-20).map(({ id }) => id);
     for (const id of backlog) await learner.grade(id, 'recall', 'good');
     learner.wait(30);
     await learner.grade(missed, 'review', 'again');
     const prediction = { puzzle: 'any', round: 'one', choice: 'a', isRight: false, confidence: 'sure' } as const;
     await learner.log({ kind: 'roundPredicted', ...prediction, card: sureAndWrong });
+    await learner.skip('5.1');
+    await learner.check('5.2', 10);
+    await learner.read('5.2', 'raft-copies-a-log');
     learner.wait(1);
-    const { entries } = getReviewQueue((await learner.day()).collection!);
-    const kinds = entries.map(({ card, isNew }) => (isNew ? 'new' : backlog.includes(card) ? 'backlog' : card));
-    expect(kinds.slice(0, 4)).toEqual([sureAndWrong, 'new', 'new', missed]);
-    expect(new Set(kinds.slice(4))).toEqual(new Set(['backlog']));
+    const collection = (await learner.day()).collection!;
+    const kinds = getReviewQueue(collection).entries.map(({ card, isNew }) => {
+      if (isNew) return collection.cards.get(card)!.section === 'raft-copies-a-log' ? 'read' : 'unread';
+      return backlog.includes(card) ? 'backlog' : card;
+    });
+    const order = kinds.filter((kind, index) => kind !== kinds[index - 1]);
+    expect(order).toEqual(['read', sureAndWrong, missed, 'backlog', 'unread']);
   });
 });
 

@@ -9,6 +9,7 @@ import { importCards, numberedCards } from '#tests/support/own-cards.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { listUnstartedCourseCards } from '#study/planner/new-cards.ts';
 import { getReviewQueue } from '#study/planner/review.ts';
+import { getDayWork } from '#study/planner/work.ts';
 import { sumMinutes } from '#study/planner/fit-work.ts';
 import { getDeadlinePace } from '#study/planner/pace.ts';
 import {
@@ -61,7 +62,7 @@ describe('a deadline', () => {
     await passCourse();
     await changeSetting('readyByModule', '5.3');
     await changeSetting('readyBy', learner.today() + 5);
-    expect((await readPlan()).open.at(-1)).toMatchObject({ practice: { concept: { module: '5.3' } } });
+    expect(getDayWork(await readCollection()).practice[0]).toMatchObject({ concept: { module: '5.3' } });
   });
 
   test('is on track once the minutes that it names are accepted, even with a backlog of own cards', async () => {

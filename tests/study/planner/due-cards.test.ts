@@ -8,8 +8,8 @@ import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
 import { unwrapValue } from '#tests/support/stores.ts';
 
-test('the day’s review takes what fits of 100 due cards, and studying more asks exactly those still counted as due, with no new cards', async () => {
-  const services = fakeServices(fixtureContent(withManyCards(110)));
+test('the day’s review takes what fits of 130 due cards, and studying more asks exactly those still counted as due, with no new cards', async () => {
+  const services = fakeServices(fixtureContent(withManyCards(150)));
   const { progress, clock } = services;
   const gradeAllGood = async (cards: readonly string[]) => {
     const previews = await Promise.all(cards.map((card) => unwrapValue(previewGrades(services, card, 1))));
@@ -28,13 +28,13 @@ test('the day’s review takes what fits of 100 due cards, and studying more ask
   };
   await progress.append([{ kind: 'sectionRead', section: 'two-harbours', module: '9.1' }], clock.now());
   await progress.append([{ kind: 'settingChanged', name: 'newCardsPerDay', value: 0 }], clock.now());
-  await gradeAllGood((await services.content.deck()).cards.slice(0, 100).map(({ id }) => id));
+  await gradeAllGood((await services.content.deck()).cards.slice(0, 130).map(({ id }) => id));
   services.advanceTime({ days: 60 });
 
-  // A card takes 20 seconds. Lessons have 8 of the day's 20 minutes, but studying more gets all 20 again.
-  expect(await runReview()).toEqual({ asked: 36, due: 64 });
-  expect(await runReview()).toEqual({ asked: 0, due: 64 });
+  // A card takes 20 seconds. The review has the day's 20 minutes, and studying more gets another 20.
+  expect(await runReview()).toEqual({ asked: 60, due: 70 });
+  expect(await runReview()).toEqual({ asked: 0, due: 70 });
   await progress.append([{ kind: 'settingChanged', name: 'newCardsPerDay', value: 10 }], clock.now());
-  expect(await runReview(buildStudyMoreReview)).toEqual({ asked: 60, due: 4 });
-  expect(await runReview(buildStudyMoreReview)).toEqual({ asked: 4, due: 0 });
+  expect(await runReview(buildStudyMoreReview)).toEqual({ asked: 60, due: 10 });
+  expect(await runReview(buildStudyMoreReview)).toEqual({ asked: 10, due: 0 });
 });

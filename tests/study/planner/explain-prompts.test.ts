@@ -4,18 +4,32 @@ import { findOpenReviewTask } from '#study/planner/day-plan.ts';
 import { countDueCards } from '#study/planner/due-cards.ts';
 import { findStalestPrompt } from '#study/planner/explain-prompts.ts';
 import { sumMinutes } from '#study/planner/fit-work.ts';
+import { listAvailableCards } from '#study/planner/new-cards.ts';
 import { findNextReview } from '#study/planner/return-days.ts';
 import { computeMastery } from '#study/progress/mastery/mastery.ts';
 import { computeForgettingRatio } from '#study/scheduling/forgetting-ratio.ts';
-import { changeSetting, deck, learner, passCourse, readPlan, resetLearner } from '#tests/support/planned-day.ts';
+import {
+  changeSetting,
+  deck,
+  holdNewCards,
+  learner,
+  missCards,
+  passCourse,
+  readPlan,
+  readReviewCards,
+  resetLearner,
+} from '#tests/support/planned-day.ts';
 
 const readCollection = async () => (await learner.day()).collection!;
-const readPrompts = async () => getDayBudget(await readCollection()).prompts;
+async function readPrompts() {
+  const collection = await readCollection();
+  return getDayBudget(collection).prompts.slice(0, findOpenReviewTask(collection)?.prompts ?? 0);
+}
 const [firstPrompt, secondPrompt] = deck.prompts.filter(({ concept }) => concept === 'latency').map(({ id }) => id);
 
 /** Leaves the learner on the day after the Latency lesson, without any cards. */
 async function finishLatencyLesson() {
-  await changeSetting('newCardsPerDay', 0);
+  await holdNewCards();
   await learner.log({ kind: 'sectionRead', module: '5.1', section: 'how-far-is-a-network-call' });
   expect(await readPrompts()).toEqual([]);
   learner.wait(1);
@@ -44,13 +58,40 @@ test('a review asks one prompt from the day after its lesson, and a waiting one 
   await learner.explain(firstPrompt!);
   expect((await readPlan()).tasks[0]).toEqual({ kind: 'reviewDone', cards: 0, prompts: 1 });
   expect(countDueCards(await readCollection())).toBe(0);
-  learner.wait(1);
-  expect(await readPrompts()).toMatchObject([{ id: secondPrompt }]);
+});
+
+test.each([
+  [0, []],
+  [1, [firstPrompt]],
+])('until the course ends, a concept only comes up again for its missed points: %i', async (missedCount, ids) => {
+  await finishLatencyLesson();
+  await learner.explain(firstPrompt!, missedCount);
+  learner.wait(30);
+  expect((await readPrompts()).map(({ id }) => id)).toEqual(ids);
+});
+
+test('after the course, missed points go before unasked prompts, but not twice running', async () => {
+  await holdNewCards();
+  await passCourse();
+  for (const { id } of deck.masteryGoals.toReversed()) {
+    await learner.explain(deck.prompts.find(({ concept }) => concept === id)!.id, id === 'latency' ? 5 : 0);
+    learner.wait(1);
+  }
+  const isFirstPromptByDay = [];
+  for (let day = 0; day < 4; day++) {
+    const { id } = (await readPrompts())[0]!;
+    isFirstPromptByDay.push(id === firstPrompt);
+    await learner.explain(id, id === firstPrompt ? 5 : 0);
+    learner.wait(1);
+  }
+  expect(isFirstPromptByDay).toEqual([false, true, false, true]);
 });
 
 test('the points that were covered set the next day, which is also when the next review is', async () => {
-  await finishLatencyLesson();
-  await learner.log({ kind: 'cardSuspended', card: secondPrompt! });
+  await holdNewCards();
+  await passCourse();
+  const otherIds = deck.prompts.map(({ id }) => id).filter((id) => id !== firstPrompt);
+  await learner.log(...otherIds.map((card) => ({ kind: 'cardSuspended', card }) as const));
   await learner.explain(firstPrompt!, 5);
   expect(findNextReview(await readCollection())?.today).toBe(learner.today() + 1);
   for (const _day of [1, 2]) {
@@ -79,16 +120,18 @@ test('a prompt that’s put off uses up the day’s turn', async () => {
 });
 
 test('someone who finished the course earlier explains every concept before any comes up again', async () => {
+  await holdNewCards();
   await passCourse();
   expect((await listAskedConcepts(10)).flat()).toEqual(deck.masteryGoals.map(({ id }) => id));
 });
 
 test.each([
-  [5, 2],
+  [7, 3],
   [10, 4],
   [45, 8],
 ])('with %i minutes a day, eight days have %i prompts, within those minutes', async (minutes, promptCount) => {
   await changeSetting('minutesPerDay', minutes);
+  await holdNewCards();
   await passCourse();
   await learner.quiz(undefined);
   learner.wait(1);
@@ -96,12 +139,15 @@ test.each([
   expect((await listAskedConcepts(8)).flat()).toHaveLength(promptCount);
 });
 
-test('a prompt never takes more than half of a review, so it can’t crowd out the cards', async () => {
-  await changeSetting('minutesPerDay', 5);
-  await passCourse();
-  await learner.quiz('latency');
-  const { reviewMinutes, prompts } = getDayBudget(await readCollection());
-  expect([reviewMinutes, prompts]).toEqual([2, []]);
+test('a prompt only gets the time that the cards leave', async () => {
+  await finishLatencyLesson();
+  await changeSetting('minutesPerDay', 10);
+  await missCards(24);
+  await learner.read('5.1', 'how-far-is-a-network-call');
+  learner.wait(1);
+  expect(findOpenReviewTask(await readCollection())).toMatchObject({ cards: 24, prompts: 1, minutes: 10 });
+  await learner.grade((await readReviewCards())[0]!, 'review', 'good', { elapsedMs: 21_000 });
+  expect(findOpenReviewTask(await readCollection())).toMatchObject({ cards: 23, prompts: 0 });
 });
 
 test('an answer changes neither mastery, nor the new cards, nor how cards are scheduled', async () => {
@@ -110,14 +156,8 @@ test('an answer changes neither mastery, nor the new cards, nor how cards are sc
   learner.wait((await readCollection()).rows.get(firstPrompt!)!.dueDay! - learner.today());
   const read = async () => {
     const collection = await readCollection();
-    const { cardRows, days } = collection.studyRows;
-    const introduced = days.reduce((sum, day) => sum + day.introduced, 0);
-    return [
-      computeMastery(collection),
-      computeForgettingRatio(cardRows),
-      introduced,
-      findOpenReviewTask(collection)?.cards,
-    ];
+    const newCardCount = listAvailableCards(collection).length;
+    return [computeMastery(collection), computeForgettingRatio(collection.studyRows.cardRows), newCardCount];
   };
   const before = await read();
   await learner.explain(firstPrompt!, 5);

@@ -5,6 +5,7 @@ import { buildTaskRow } from '#view/screens/today/task-row.ts';
 import {
   changeSetting,
   deck,
+  holdNewCards,
   learner,
   modules,
   passCourse,
@@ -35,6 +36,7 @@ const todaysCases = deck.cases.filter(({ id, twin, isExtra }) => !isExtra && id 
 beforeEach(async () => {
   await resetLearner();
   await changeSetting('minutesPerDay', 60);
+  await holdNewCards();
 });
 
 describe('one concept', () => {

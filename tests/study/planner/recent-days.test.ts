@@ -6,7 +6,6 @@ const TODAY = 20_500;
 const buildDayRow = (day: number, graded = 1): DayRow => ({
   day,
   graded,
-  introduced: 0,
   sectionsRead: 0,
   checksFinished: 0,
   puzzlesSolved: 0,

@@ -57,10 +57,7 @@ test('a redo is offered after its module’s check is failed, while the course c
   await missCards(logCards);
   const { plan, offers } = await learner.day();
   expect(plan.step?.module.id).toBe('5.3');
-  expect(offers.slice(0, 2)).toMatchObject([
-    { kind: 'redo', section: { id: 'raft-copies-a-log' } },
-    { kind: 'step', step: { kind: 'check', module: { id: '5.2' } } },
-  ]);
+  expect(offers[0]).toMatchObject({ kind: 'redo', section: { id: 'raft-copies-a-log' } });
 });
 
 test.each([

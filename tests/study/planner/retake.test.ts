@@ -1,10 +1,14 @@
 /** Tests the day's plan after a failed check, using the real course. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { describeCourseStep } from '#view/features/day/task-labels.ts';
+import { CHECK_MINUTES } from '#study/assessment/check-size.ts';
+import { countMinutesSpent } from '#study/planner/day-budget.ts';
+import { getDayWork } from '#study/planner/work.ts';
 import { getCourseStepPath } from '#study/progress/course/next-step.ts';
 import {
   closingSection,
   coreSections,
+  holdNewCards,
   learner,
   modules,
   readNextStepPath,
@@ -19,6 +23,7 @@ beforeEach(resetLearner);
 
 describe('a failed check', () => {
   beforeEach(async () => {
+    await holdNewCards();
     await learner.skip('5.1');
     // The second argument is the number of correct answers, and 8 out of 10 is a pass.
     await learner.check('5.1', 6);
@@ -45,22 +50,51 @@ describe('a failed check', () => {
     expect(await readNextStepPath()).toBe(laterSteps[paths.length]);
   });
 
-  test('stays on offer on the day that another check is failed', async () => {
-    learner.wait(1);
-    await learner.check('5.2', 6);
-    expect((await readOffers()).filter((offer) => offer.startsWith('/check/'))).toEqual(['/check/5.1/']);
+  /** Finishes the next visit with time for everything, and returns the topics of its practice. */
+  const finishNextVisit = async (daysLater: number, correctCount = 6) => {
+    learner.wait(daysLater);
+    await changeSetting('minutesPerDay', 60);
+    const tasks = await learner.finishDay(undefined, correctCount);
+    return tasks.flatMap((task) => (task.kind === 'practice' ? task.practice.topic : []));
+  };
+
+  test('is the first practice on every second visit, however far apart those are, until it’s passed', async () => {
+    expect(await finishNextVisit(3)).not.toContain('check-5.1');
+    expect((await finishNextVisit(1))[0]).toBe('check-5.1');
+    expect(await finishNextVisit(1)).not.toContain('check-5.1');
+    expect((await finishNextVisit(9, 8))[0]).toBe('check-5.1');
+    expect([...(await finishNextVisit(1)), ...(await finishNextVisit(1))]).not.toContain('check-5.1');
   });
 
-  test('is required once only checks are left, at most once a day, taking turns with the other failed checks', async () => {
-    const expectedSteps = [...laterSteps, '/check/5.1/', '/check/5.2/', '/check/5.3/', '/check/5.1/'];
-    const paths = [];
-    while (paths.length < expectedSteps.length) {
-      learner.wait(1);
-      const pathsToday = await finishDayFailingChecks();
-      expect(new Set(pathsToday).size).toBe(pathsToday.length);
-      paths.push(...pathsToday);
-    }
-    expect(paths.slice(0, expectedSteps.length)).toEqual(expectedSteps);
+  test('waits for its module’s sections', async () => {
+    await learner.check('5.3', 6);
+    await finishNextVisit(1);
+    expect(await finishNextVisit(1)).not.toContain('check-5.3');
+    await learner.skip('5.3');
+    expect(await finishNextVisit(1)).toContain('check-5.3');
+  });
+
+  test('can be put off, and then isn’t offered either, while the course goes on', async () => {
+    await finishNextVisit(1);
+    learner.wait(1);
+    expect(await readOffers()).not.toContain('/check/5.1/');
+    await learner.log({ kind: 'practicePostponed', topic: 'check-5.1' });
+    expect(await readOffers()).not.toContain('/check/5.1/');
+    expect((await readPlan()).open.map(({ kind }) => kind)).toEqual(['review', 'course']);
+    learner.wait(1);
+    expect(getDayWork((await learner.day()).collection!).practice.map(({ topic }) => topic)).toContain('check-5.1');
+  });
+
+  test('counts its minutes once, as practice', async () => {
+    learner.wait(1);
+    await learner.check('5.1', 9);
+    const { collection } = await learner.day();
+    expect([getDayWork(collection!).finishedLessons, countMinutesSpent(collection!)]).toEqual([[], CHECK_MINUTES]);
+  });
+
+  test('doesn’t wait for a second visit on the last day of a deadline', async () => {
+    await changeSetting('readyBy', learner.today() + 1);
+    expect(await finishNextVisit(1)).toContain('check-5.1');
   });
 
   test('isn’t required by rereading its module or starting a retake', async () => {
@@ -98,6 +132,7 @@ describe('an attempt that can no longer be passed', () => {
   });
 
   test('doesn’t hold up the course if it’s a retake, and a new one is offered', async () => {
+    await holdNewCards();
     await learner.skip('5.1');
     await learner.check('5.1', 6);
     learner.wait(1);

@@ -5,6 +5,7 @@ import { listAvailableCards } from '#study/planner/new-cards.ts';
 import { getReviewQueue } from '#study/planner/review.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { selectMeasuredCards } from '#study/scheduling/concept-memory.ts';
+import { computeForgettingRatio } from '#study/scheduling/forgetting-ratio.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 import { fakeServices, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -79,9 +80,11 @@ test('a solved puzzle adds only its own cards', async () => {
   expect(await readQueuedCards(services)).toEqual(['water-is-between']);
 });
 
-test('there are ten new cards a day, including those that were asked while reading', async () => {
+test('only a limit that the learner has set applies to the course’s cards, including those asked while reading', async () => {
   const services = createServicesWithCards(25);
   await appendTestEvents(services, sectionRead);
+  expect(await readQueuedCards(services)).toHaveLength(25);
+  await appendTestEvents(services, { kind: 'settingChanged', name: 'newCardsPerDay', value: 10 });
   expect(await readQueuedCards(services)).toHaveLength(10);
   for (const card of ['watch-1', 'watch-2', 'watch-3']) await appendGrade(services, card, 'easy');
   expect(await readQueuedCards(services)).toHaveLength(7);
@@ -102,7 +105,8 @@ test.each([
     await appendGrade(services, 'reply-is-lost', 'again');
     services.advanceTime({ days });
     await appendGrade(services, 'reply-is-lost', 'again');
-    expect((await readReview(services)).forgetting > 1).toBe(isCounted);
+    const { cardRows } = (await unwrapValue(readCollection(services))).studyRows;
+    expect(computeForgettingRatio(cardRows) > 1).toBe(isCounted);
   },
 );
 

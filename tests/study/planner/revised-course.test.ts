@@ -105,17 +105,12 @@ test.each([
   expect([buildReview(collection).entries, filtered.entries, countDueCards(collection)]).toEqual([[], [], 0]);
 });
 
-test('new cards in a finished section join the reviews a few each day, until all have been started', async () => {
+test('new cards in a finished section join the next review', async () => {
   const learner = await createReturningLearner();
   updateCourse(learner, withManyCards(25));
-  for (let daysAgo = 4; daysAgo > 0; daysAgo--) {
-    learner.goTo(daysAgo);
-    const { entries, collection } = await readReview(learner.services);
-    expect(entries.filter(({ isNew }) => isNew)).toHaveLength(
-      Math.min(listUnstartedCourseCards(collection).length, collection.settings.newCardsPerDay),
-    );
-    await learner.review('easy');
-  }
+  learner.goTo(1);
+  expect((await readReview(learner.services)).entries.filter(({ isNew }) => isNew)).toHaveLength(25);
+  await learner.review('easy');
   expect(listUnstartedCourseCards(await loadCollection(learner))).toEqual([]);
 });
 

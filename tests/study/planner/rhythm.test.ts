@@ -76,7 +76,7 @@ test('a missed weekly review stays open until it’s done', async () => {
 
 test('waiting cards can be reviewed early, and setting a deadline or changing the setting restores daily reviews', async () => {
   const { services, append, count: countReviewCards } = await createWeeklyLearner();
-  services.advanceTime({ days: 4 });
+  services.advanceTime({ days: 6 });
   expect(buildStudyMoreReview(await unwrapValue(readCollection(services))).entries).toHaveLength(7);
   await append({ kind: 'settingChanged', name: 'readyBy', value: toStudyDay(services.clock.now()) + 9 });
   // A deadline ignores the limit on new cards.

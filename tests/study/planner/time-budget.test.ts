@@ -127,13 +127,13 @@ test('new cards come in teaching order', () => {
   expectQueue({ newCards: cardIds, slots: 2 }, cardIds.slice(0, 2));
 });
 
-test('new cards are marked as new, and mixed with the due ones', () => {
+test('new cards are marked as new, and follow the due ones', () => {
   expect(
     buildQueue({ ...defaultRequest, cards: [dueCard('lease-0'), dueCard('lease-4')], newCards: ['quorum-2'] }),
   ).toEqual([
     { card: 'lease-0', isNew: false },
-    { card: 'quorum-2', isNew: true },
     { card: 'lease-4', isNew: false },
+    { card: 'quorum-2', isNew: true },
   ]);
 });
 
@@ -193,7 +193,8 @@ test('confident mistakes come first, then the last misses, then the rest, and ea
       const isMissed = (card: string): boolean => rowsByCard.get(card)?.isMissedOnLastDay ?? false;
       const missedEnd = sureAndWrongCount + queue.slice(sureAndWrongCount).filter(isMissed).length;
       expect(queue.slice(sureAndWrongCount, missedEnd).every(isMissed)).toBe(true);
-      const groupBoundaries = [0, sureAndWrongCount, missedEnd, queue.length];
+      const dueEnd = queue.filter((card) => !request.newCards.includes(card)).length;
+      const groupBoundaries = [0, sureAndWrongCount, missedEnd, dueEnd, queue.length];
       for (const [index, card] of queue.entries()) {
         const groupEnd = groupBoundaries.find((boundary) => boundary > index) ?? queue.length;
         const previousConcept = conceptOf(queue[index - 1] ?? '');

@@ -270,7 +270,7 @@ test('in a review, answering a drill grades its card immediately, and undoing th
 
 test('all missed drills come back, and their review gets no new drill', async () => {
   for (const card of family.cards) await appendGrade(services, card, 'good');
-  services.advanceTime({ days: 4 });
+  services.advanceTime({ days: 7 });
   expect(await loadNewQuestion(services, await readReview(services))).toHaveLength(1);
   const [card] = family.cards;
   await appendTestEvents(

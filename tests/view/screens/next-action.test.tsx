@@ -287,7 +287,7 @@ test('the day’s section leads to the review if it’s still open, and otherwis
 
 test('when it’s practice’s turn, a wrap-up leads to an open review first, as Today does', async () => {
   services = fakeServices(content);
-  await chooseMinutes(30);
+  await chooseMinutes(45);
   await takeCheck('5.1', 9);
   services.advanceTime({ days: 1 });
   await expectWrapUpToAgree(sectionRefs.find(({ module }) => module === '5.2')!);
@@ -311,8 +311,11 @@ test('after the course, a module can be read again in order, without reopening t
   expect([getAheadPath(), getMainPath()]).toEqual([`/learn/5.1/${sectionRefs[3]!.section}/`, '/']);
 });
 
+const limitNewCards = () => appendTestEvents(services, { kind: 'settingChanged', name: 'newCardsPerDay', value: 10 });
+
 test('the end of a review and Today both ask for the remaining cards from yesterday’s passed check', async () => {
   services = fakeServices(content);
+  await limitNewCards();
   await takeCheck('5.1', 9);
   services.advanceTime({ days: 1 });
   await expectReviewToAgree(await runReview([], 4));
@@ -323,6 +326,7 @@ test('the end of a review and Today both ask for the remaining cards from yester
 
 test('the end of a review and Today both treat the new cards from today’s passed check as optional', async () => {
   services = fakeServices(content);
+  await limitNewCards();
   await takeCheck('5.1', 10);
   await expectReviewToAgree(await runReview([], 4));
   expect(getPageText()).toContain('6 new cards are ready');

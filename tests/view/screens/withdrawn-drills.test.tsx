@@ -122,7 +122,7 @@ test('a drill family’s page asks a different drill, and resumes it after a rel
 
 test('a review asks a different drill', async () => {
   for (const card of family.cards) await appendGrade(services, card, 'good');
-  services.advanceTime({ days: 4 });
+  services.advanceTime({ days: 7 });
   const [drill] = await loadNewQuestion(services, await readReview(services));
   expectNonWithdrawnDrill(drill?.item);
 });

@@ -129,7 +129,10 @@ export function buildSectionStep(module: ModuleSummary, section: SectionSummary,
 }
 
 /** Returns `null` if the module has no check, or has already been passed. */
-export function findPendingCheckStep(module: ModuleSummary, standing: Standing): CourseStep | null {
+export function findPendingCheckStep(
+  module: ModuleSummary,
+  standing: Standing,
+): (CourseStep & { kind: 'check' }) | null {
   if (module.checkItemCount === 0 || standing.passed.has(module.id)) return null;
   const openAttempt = standing.openAttempts.get(module.id);
   return { kind: 'check', module, openAttempt: openAttempt && canStillPass(openAttempt) ? openAttempt : undefined };

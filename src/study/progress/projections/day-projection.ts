@@ -1,11 +1,7 @@
-import { computeMemoryDigest } from '#study/scheduling/card-schedule.ts';
 import { clampAnswerMs } from '#study/scheduling/review-time.ts';
 import type { EventHead, GradeOutcome } from '#study/progress/log/event.ts';
 import type { Projection } from './projection.ts';
 import type { DayRow } from './rows.ts';
-
-/** A grade with this `memoryBefore` was the card's first. */
-const newCardDigest = computeMemoryDigest({ card: '', memory: null, lastDay: null, latestDay: null, reps: 0 });
 
 const countQuestion = createCountReducer('questions');
 
@@ -14,7 +10,6 @@ export const dayProjection: Projection<'day'> = {
   initial: (day) => ({
     day: Number(day),
     graded: 0,
-    introduced: 0,
     sectionsRead: 0,
     checksFinished: 0,
     puzzlesSolved: 0,
@@ -25,7 +20,7 @@ export const dayProjection: Projection<'day'> = {
   on: {
     // A card at the end of a section is part of that section's minutes.
     cardGraded: (row, event) =>
-      withGrade(row, event, event.tick, event.during === 'review' ? clampAnswerMs(event.elapsedMs) : 0),
+      withGrade(row, event.tick, event.during === 'review' ? clampAnswerMs(event.elapsedMs) : 0),
     checkAnswered: withCardAnswer,
     quizAnswered: (row, event) => countQuestion(withCardAnswer(row, event), event),
     puzzlePredicted: withCardAnswer,
@@ -44,7 +39,7 @@ export const dayProjection: Projection<'day'> = {
 };
 
 function withCardAnswer(row: DayRow, { outcome, tick }: EventHead & { readonly outcome: GradeOutcome | null }): DayRow {
-  return outcome === null ? withOtherAnswer(row) : withGrade(row, outcome, tick, 0);
+  return outcome === null ? withOtherAnswer(row) : withGrade(row, tick, 0);
 }
 
 function withOtherAnswer(row: DayRow): DayRow {
@@ -58,12 +53,11 @@ function createCountReducer(field: CounterField): (row: DayRow, event: EventHead
 }
 
 /** Every field is listed explicitly for speed, because a replay creates one of these rows for every grade. */
-function withGrade(row: DayRow, { memoryBefore }: GradeOutcome, tick: number, spentMs: number): DayRow {
+function withGrade(row: DayRow, tick: number, spentMs: number): DayRow {
   return {
     day: row.day,
     firstTick: row.firstTick ?? tick,
     graded: row.graded + 1,
-    introduced: row.introduced + (memoryBefore === newCardDigest ? 1 : 0),
     sectionsRead: row.sectionsRead,
     checksFinished: row.checksFinished,
     puzzlesSolved: row.puzzlesSolved,

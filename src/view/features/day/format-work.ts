@@ -4,7 +4,6 @@ import { practiceViews } from './practice-views.ts';
 
 const views = {
   section: { names: ['a section', 'sections'] },
-  check: { names: ['a check', 'checks'] },
   ...practiceViews,
 };
 

@@ -51,6 +51,8 @@ export function getNextCourseAction(day: DayOverview | null): NextAction {
   const [task] = openTasks;
   // A learner who started with a lesson can leave the review for as long as it's a lesson's turn.
   if (!task || openTasks.find(({ kind }) => kind !== 'review')?.kind === 'course') return stepAction;
+  // A failed check can be both the next step and the day's practice.
+  if (describeTask(task, day.rows).path === stepAction.path) return stepAction;
   const shortLabel = task.kind === 'practice' && { label: getPracticeView(task.practice).shortLabel };
   return { ...createTaskAction(task, day), ...shortLabel, ahead: stepAction };
 }

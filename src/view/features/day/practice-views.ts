@@ -1,14 +1,17 @@
 /** How Today and the end screens show each kind of practice. */
 import { formatCount } from '#base/plural.ts';
+import { ITEMS_PER_CHECK } from '#study/assessment/check-size.ts';
 import { ITEMS_PER_QUIZ } from '#study/assessment/quiz-size.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
 import type { Practice } from '#study/planner/practice-queue.ts';
 import { findTodaysResult } from '#study/progress/course/quiz-history.ts';
+import { findLastCheckResult } from '#study/progress/course/standing.ts';
 import type { QuizPart } from '#study/progress/mastery/quiz-part.ts';
 import type { ProgressRingProps } from '#view/ui/drawing/progress-ring.tsx';
 import { CASES_PATH, CASES_TITLE } from '#view/features/cases/case-links.ts';
 import { getPuzzleLink, getQuizLink } from '#view/features/mastery/practice-links.ts';
 import { EXAM_PATH, START_FRAGMENT } from '#view/features/modules/quiz-paths.ts';
+import { describeRetake } from './retake-notice.ts';
 
 interface PracticeView<Entry extends Practice> {
   /** What to call one entry, and several. */
@@ -17,7 +20,10 @@ interface PracticeView<Entry extends Practice> {
   readonly shortLabel: string;
   describe(practice: Entry): Readonly<Record<'title' | 'note' | 'label' | 'path', string>>;
   /** Describes an entry that was finished today. `failedScore` is the number of correct answers, if it wasn't passed. */
-  describeDone(practice: Entry, day: DayOverview): { note: string; path: string; failedScore?: number };
+  describeDone(
+    practice: Entry,
+    day: DayOverview,
+  ): { note: string; path: string; failedScore?: number; advice?: string };
   /** Returns a ring, or the name of one of the course's drawings. */
   illustrate(practice: Entry): ProgressRingProps | string;
 }
@@ -25,6 +31,29 @@ interface PracticeView<Entry extends Practice> {
 const SENTENCES_PER_CASE = 5;
 
 export const practiceViews: { readonly [Kind in Practice['kind']]: PracticeView<Practice & { kind: Kind }> } = {
+  check: {
+    names: ['a check', 'checks'],
+    shortLabel: 'Today’s check',
+    describe: ({ module, lastScore, answered }) => {
+      const check = { title: `Try check ${module} again`, path: `/check/${module}/` };
+      const note = `${answered} of ${ITEMS_PER_CHECK} answered`;
+      return answered > 0
+        ? { ...check, note, label: 'Continue the check', path: `${check.path}#continue` }
+        : { ...check, note: `Last time ${formatScore(lastScore)}`, label: `Retake check ${module}` };
+    },
+    describeDone: ({ module }, day) => {
+      const result = findLastCheckResult(module, day.rows);
+      const summary = day.modules.find(({ id }) => id === module);
+      const path = `/check/${module}/`;
+      if (day.rows.passed.has(module) || !result || !summary) return { note: 'Passed', path };
+      const note = `Not passed · ${formatScore(result)}`;
+      return { note, path, failedScore: result.right, advice: describeRetake(summary, day) };
+    },
+    illustrate: ({ lastScore: { right, of } }) => ({
+      nodes: Array.from({ length: of }, (_, index) => ({ isLit: index < right })),
+      centre: { count: String(right), unit: `of ${of}` },
+    }),
+  },
   quiz: {
     names: ['a quiz', 'quizzes'],
     shortLabel: 'Today’s quiz',

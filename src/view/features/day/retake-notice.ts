@@ -6,7 +6,9 @@ import { isRetakeUrgent } from '#study/planner/retake.ts';
  * Says when a failed check comes back. The result screen and Today both show this on the day of the failure, so that
  * they never give different advice.
  */
-export const describeRetake = (module: ModuleSummary, day: DayOverview): string =>
-  isRetakeUrgent(module, day.plan.deadline)
-    ? 'You can retake it now to meet your deadline.'
-    : 'You’ll be offered a retake on your next study day.';
+export function describeRetake(module: ModuleSummary, { plan, rows }: DayOverview): string {
+  if (isRetakeUrgent(module, plan.deadline)) return 'You can retake it now to meet your deadline.';
+  return module.sections.every(({ id }) => rows.known.has(id))
+    ? 'It returns to your plan within two study days.'
+    : 'It returns to your plan once you’ve done its sections.';
+}

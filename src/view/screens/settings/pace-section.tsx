@@ -29,7 +29,18 @@ export function PaceSection({ model, settings }: { readonly model: SettingsModel
           note="That covers your review, lessons and practice."
           {...field('minutesPerDay')}
         />
-        <NumberSetting label="New cards per day" unit="cards" min={0} max={50} {...field('newCardsPerDay')} />
+        <NumberSetting
+          label="New cards per day"
+          unit="cards"
+          min={0}
+          max={50}
+          note={
+            collection?.settings.hasSetNewCards
+              ? 'That limits the course’s cards and your own.'
+              : 'That only limits your own cards. If you change it, it limits the course’s too.'
+          }
+          {...field('newCardsPerDay')}
+        />
         <RetentionSetting plan={plan.value} {...field('retention')} />
         {collection && <DeadlineDisclosure collection={collection} model={model} />}
         {collection && <WeeklyReviewDisclosure collection={collection} model={model} />}

@@ -54,9 +54,10 @@ function buildPracticeDoneRow(handled: readonly Practice[], day: DayOverview): T
   const putOffNote = day.plan.deadline?.nextDay === null ? 'Skipped' : 'Put off for today';
   // The row still leads to what was put off, so that a mistaken tap costs nothing.
   if (!practice.isFinishedToday) return { title, note: putOffNote, path, minutes: 0, isDone: false };
-  const done = describeDone(practice);
+  const { advice, ...done } = describeDone(practice);
   const others = finished.filter((other) => other !== practice);
-  return { ...done, title, note: done.note + formatOtherWork('plus', others), minutes: 0, isDone: true };
+  const note = done.note + formatOtherWork('plus', others) + (advice ? `. ${advice}` : '');
+  return { ...done, title, note, minutes: 0, isDone: true };
 }
 
 /** Describes today's finished steps. The row is named after a failed check, so that it isn't hidden, or else the first. */

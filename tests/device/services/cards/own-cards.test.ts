@@ -137,12 +137,14 @@ test('if two devices edit a card, both versions are kept and the card stays in t
   expect(await readQueuedIds(phone)).toEqual([card?.id]);
 });
 
-test('course cards and own cards share the day’s new cards, even across two reviews', async () => {
+test('course cards and own cards share a limit on new cards that the learner has set, even across two reviews', async () => {
   const services = fakeServices(content);
   await importCards(services, numberedCards(50));
   // A day has ten new cards by default. Course cards only join in once their section has been read.
   expect(countBySource(await readQueuedIds(services))).toEqual({ own: 10, course: 0 });
   await appendTestEvents(services, sectionReadEvent);
+  expect(countBySource(await readQueuedIds(services))).toEqual({ own: 10, course: 30 });
+  await appendTestEvents(services, { kind: 'settingChanged', name: 'newCardsPerDay', value: 10 });
   expect(countBySource(await readQueuedIds(services))).toEqual({ own: 5, course: 5 });
   for (const id of (await readQueuedIds(services)).filter(isOwnCardId).slice(0, 4)) await appendGrade(services, id);
   expect(countBySource(await readQueuedIds(services))).toEqual({ own: 1, course: 5 });

@@ -5,6 +5,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isOwnCardId, getOwnCardKey } from '#content/own-cards/own-card-id.ts';
+import { isNewToday } from '#study/planner/filtered-review.ts';
 import { listUnstartedOwnCards } from '#study/planner/new-cards.ts';
 import { getReviewQueue, buildReview } from '#study/planner/review.ts';
 import { hasWritingContent, getFieldTexts } from '#study/progress/writing/writing.ts';
@@ -85,7 +86,7 @@ test('the next grade builds on the imported memory state, and the card does not 
   const [id = ''] = await readQueuedIds(services);
   await appendGrade(services, id);
   expect((await readDueStatuses(services))[0]).toBeGreaterThan(100);
-  expect(await unwrapValue(services.progress.rows('day'))).toMatchObject([{ graded: 1, introduced: 0 }]);
+  expect(isNewToday(await unwrapValue(readCollection(services)), id)).toBe(false);
 });
 
 test('a later package only applies newer schedules, and never overrides a grade or a choice that the learner made here', async () => {
@@ -119,7 +120,7 @@ test('a later package only applies newer schedules, and never overrides a grade 
   expect((await readDueStatuses(services))[0]).toBe(1);
 });
 
-test('with an imported backlog, course cards still get half of the review, and a missed card returns before the backlog', async () => {
+test('an imported backlog gets a quarter of a day on the course, and a missed card returns before the backlog', async () => {
   const services = fakeServices(content);
   await appendTestEvents(
     services,
@@ -135,11 +136,11 @@ test('with an imported backlog, course cards still get half of the review, and a
     ids.filter((id) => !isOwnCardId(id)).length,
   ];
   const firstQueue = await readQueuedIds(services);
-  // The section took two of the day's 20 minutes, which leaves time for 54 cards.
-  expect(countOwnAndCourseCards(firstQueue)).toEqual([27, 27]);
+  // Five minutes are enough for 15 cards.
+  expect(countOwnAndCourseCards(firstQueue)).toEqual([15, 30]);
   const missedIds = firstQueue.filter(isOwnCardId).slice(0, 10);
   for (const card of missedIds) await appendGrade(services, card, 'again');
-  expect(countOwnAndCourseCards(await readQueuedIds(services))).toEqual([17, 27]);
+  expect(countOwnAndCourseCards(await readQueuedIds(services))).toEqual([5, 30]);
   services.advanceTime({ days: 1 });
   expect(await readQueuedIds(services)).toEqual(expect.arrayContaining(missedIds));
 });

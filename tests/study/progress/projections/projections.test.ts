@@ -139,7 +139,6 @@ test('a day counts everything that was done on it, and at most one minute for ea
     day: DAY,
     firstTick: NOON_MS,
     graded: 3,
-    introduced: 2,
     sectionsRead: 1,
     checksFinished: 1,
     puzzlesSolved: 0,

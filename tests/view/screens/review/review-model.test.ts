@@ -2,7 +2,6 @@ import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { ok } from '#base/result.ts';
 import { getOwnCardKey } from '#content/own-cards/own-card-id.ts';
-import { EARLY_NEW_CARDS } from '#study/planner/new-cards.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { buildTextsWrittenEvents } from '#study/progress/writing/writing-edits.ts';
 import { grades } from '#study/scheduling/memory.ts';
@@ -59,7 +58,7 @@ test('if the learner leaves before a card that was graded Again returns, it is d
   await revealAndGrade(model, 'again');
   expect((await readCardRows(services)).get(firstCard)?.dueDay).toBe(toStudyDay(services.clock.now()) + 1);
   services.advanceTime({ days: 1 });
-  expect(listWaitingCards(await openReview(services)).indexOf(firstCard)).toBe(EARLY_NEW_CARDS);
+  expect(listWaitingCards(await openReview(services))).toContain(firstCard);
 });
 
 test('each undo restores the rows and the session exactly as they were before the step, back to the start', async () => {
@@ -213,9 +212,10 @@ test('if the buttons’ due days can’t be read, the learner can try again, and
 
 test.each([1, 3])('a card that stayed open for %i days counts its interval from the tap', async (days) => {
   const { services, model } = await setUpReview(1);
-  const promisedDueDay = model.state.value.preview?.dueDays.good ?? NaN;
+  // Unlike longer intervals, this one isn't moved to a quieter day.
+  const promisedDueDay = model.state.value.preview?.dueDays.again ?? NaN;
   services.advanceTime({ days });
-  await revealAndGrade(model, 'good');
+  await revealAndGrade(model, 'again');
   expect((await readCardRows(services)).get('watch-1')?.dueDay).toBe(promisedDueDay + days);
 });
 

@@ -23,7 +23,7 @@ test('the retention slider only saves, and updates its review estimate, when itâ
   const slider = screen.getByRole('slider', { name: /Desired retention/ });
   fireEvent.input(slider, { target: { value: '95' } });
   expect(getLeadingNumber(/reviews a day/)).toBe(reviewsPerDay);
-  expect((await readSettings(progress)).retention).toBe(0.9);
+  expect((await readSettings(progress)).retention).toBe(0.85);
   fireEvent.change(slider);
   await waitFor(async () => expect((await readSettings(progress)).retention).toBe(0.95));
   await waitFor(() => expect(getLeadingNumber(/reviews a day/)).toBeGreaterThan(reviewsPerDay));

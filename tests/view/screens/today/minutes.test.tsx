@@ -110,6 +110,7 @@ test('on a day off, neither Today nor Progress has a primary button', async () =
 
 test('one tap on Not today puts off all of the day’s practice', async () => {
   await changeSetting('minutesPerDay', 30);
+  await changeSetting('newCardsPerDay', 10);
   await appendTestEvents(services, {
     kind: 'checkFinished',
     attempt: 'one',

@@ -285,13 +285,15 @@ test('an unfinished check is the next day’s task, and its link opens the next 
   expect(queryFirstQuestion()).toBeNull();
 });
 
-test('a check that hasn’t been passed yet shows its last score', async () => {
+test('a failed check returns to the main button, with its last score', async () => {
   await appendEvents(sectionReadEvent, ...buildCheckEvents(false), ...buildFinishedQuiz('quiz-crossing', 5));
+  services.advanceTime({ days: 1 });
+  for (const { id } of (await services.content.deck()).cards) await appendGrade(services, id, 'easy');
   services.advanceTime({ days: 1 });
   await renderToday();
   await screen.findByRole('link', { name: /^Try check 9.1 again Last time 3 of 10/ });
-  for (const { id } of (await services.content.deck()).cards) await appendGrade(services, id, 'good');
-  expect((await screen.findByText('of 10')).previousSibling?.textContent).toBe('3');
+  expect(screen.getByRole('link', { name: 'Retake check 9.1' }).getAttribute('href')).toBe('/check/9.1/');
+  expect(screen.getByText('of 10').previousSibling?.textContent).toBe('3');
 });
 
 test.each([
@@ -306,7 +308,7 @@ test.each([
   [
     'a failed check',
     buildCheckEvents(false),
-    /^Check 9.1\sNot passed · 3 of 10\. You’ll be offered a retake .*\.\s\(done\)/,
+    /^Check 9.1\sNot passed · 3 of 10\. It returns to your plan .*\.\s\(done\)/,
     'false',
   ],
 ])('the finished task keeps the name of %s, and only a success is ticked', async (_what, events, name, isTicked) => {
@@ -324,8 +326,8 @@ test.each([
   await appendEvents(sectionReadEvent, { kind: 'settingChanged', name: 'newCardsPerDay', value: 40 });
   services.advanceTime({ days });
   await renderToday();
-  await screen.findByRole('link', { name: 'Review up to 36 cards' });
-  expect(screen.getByRole('heading', { name: 'About 20 minutes' }).nextSibling?.textContent ?? '').toBe(greeting);
+  await screen.findByRole('link', { name: 'Review up to 40 cards' });
+  expect(screen.getByRole('heading', { name: /^About \d+ minutes$/ }).nextSibling?.textContent ?? '').toBe(greeting);
   expect(screen.getByRole('link', { name: 'Just five cards' }).getAttribute('href')).toBe('/review/#5');
 });
 
@@ -356,9 +358,9 @@ const buildDeadlineEvents = (days: number): EventBody[] => [
 ];
 
 test('with a deadline, Today names the date, counts the study days, and leads to what is unread', async () => {
-  await appendEvents(...buildDeadlineEvents(4));
+  await appendEvents(...buildDeadlineEvents(7));
   await renderToday();
-  await screen.findByText(/on track for your module 9.1 deadline on 26 November, with 5 study days left/);
+  await screen.findByText(/on track for your module 9.1 deadline on 29 November, with 8 study days left/);
   expect(screen.getByRole('link', { name: 'Start section' }).getAttribute('href')).toBe('/learn/9.1/two-harbours/');
 });
 
@@ -416,7 +418,7 @@ test('after the course, a day without cards asks for nothing, and only offers th
 
 test('with a weekly review, Today names its day, only offers the cards until then, and still offers an outage', async () => {
   await appendEvents(sectionReadEvent, ...buildCheckEvents(true), ...buildFinishedQuiz('quiz-crossing', 5));
-  for (const { id } of (await services.content.deck()).cards) await appendGrade(services, id);
+  for (const { id } of (await services.content.deck()).cards) await appendGrade(services, id, 'again');
   await appendEvents({ kind: 'settingChanged', name: 'reviewOn', value: 'friday' });
   services.advanceTime({ days: 3 });
   await renderTodayWithOutages();

@@ -303,7 +303,7 @@ test('failing lists a skipped section with a missed question, which stays skippe
   await appendTestEvents(services, { kind: 'sectionMarked', section: 'two-harbours', module: '9.1', isKnown: true });
   await renderCheck();
   await completeCheck(5);
-  await screen.findByText(/^You’ll be offered a retake/);
+  await screen.findByText(/^It returns to your plan/);
   const sectionLink = screen.getByRole('link', { name: /^Two harbours/ });
   expect([sectionLink.getAttribute('href'), sectionLink.closest('details')?.open]).toEqual([
     '/learn/9.1/two-harbours/',
@@ -336,7 +336,7 @@ test('a learner who has read the module but not passed can take another check, w
     Array.from({ length: 5 }, () => expect.stringMatching(/^Crossing\s(?!.*(wrong|missed))\w/)),
   );
   screen.getByRole('heading', { name: 'What to remember' });
-  await screen.findByText(/retake.*next study day/);
+  await screen.findByText(/within two study days/);
   await screen.findByRole('link', { name: 'Done for today' });
   const footerTexts = [...document.querySelectorAll('[data-foot] :is(a, button, p)')].map(
     ({ textContent }) => textContent,
