@@ -5,7 +5,7 @@
 import type { CourseStep } from '#study/progress/course/next-step.ts';
 import { SECONDS_PER_CARD, estimateReviewMinutes } from '#study/scheduling/review-time.ts';
 import type { QueuedCard } from '#study/scheduling/session.ts';
-import { type Collection, memoisePerCollection } from './collection.ts';
+import { type Collection, buildCollection, memoisePerCollection } from './collection.ts';
 import { getDayBudget } from './day-budget.ts';
 import { isDayOff } from './days-off.ts';
 import type { Deadline } from './deadline.ts';
@@ -16,7 +16,7 @@ import type { Practice } from './practice-queue.ts';
 import { isBackFromBreak } from './recent-days.ts';
 import { getReviewQueue, buildReview } from './review.ts';
 import { type OpenTask, type ReviewTask, type Task, buildWorkTasks } from './tasks.ts';
-import { getDayWork } from './work.ts';
+import { type Work, getDayWork } from './work.ts';
 
 export interface DayPlan {
   readonly tasks: readonly Task[];
@@ -33,11 +33,8 @@ export interface DayPlan {
 export const getDayPlan = memoisePerCollection((collection): DayPlan => {
   const { deck, rows, studyRows, settings, today } = collection;
   const work = getDayWork(collection);
-  const { freeMinutes, sureWork, nextWork } = getDayBudget(collection);
   const review = buildReviewTask(collection);
-  const { cards = 0, retries = 0, prompts = 0 } = review ?? {};
-  const reviewMinutes = ((cards + retries) * SECONDS_PER_CARD) / 60 + prompts * PROMPT_MINUTES;
-  const planned = [...sureWork, ...fitWork(nextWork, freeMinutes - reviewMinutes)];
+  const planned = planWork(collection, review);
   const reviewedCount = studyRows.cardRows.filter(({ reviewDay }) => reviewDay === today).length;
   const tasks = buildWorkTasks(planned, work);
   const explainedCount = deck.prompts.filter(({ id }) => rows.get(id)?.lastDay === today).length;
@@ -54,6 +51,24 @@ export const getDayPlan = memoisePerCollection((collection): DayPlan => {
     isBackFromBreak: isBackFromBreak(studyRows.days, settings, today),
   };
 });
+
+function planWork(collection: Collection, review: ReviewTask | undefined): readonly Work[] {
+  const { freeMinutes, sureWork, nextWork } = getDayBudget(collection);
+  const { cards = 0, retries = 0, prompts = 0 } = review ?? {};
+  const reviewMinutes = ((cards + retries) * SECONDS_PER_CARD) / 60 + prompts * PROMPT_MINUTES;
+  return [...sureWork, ...fitWork(nextWork, freeMinutes - reviewMinutes)];
+}
+
+/** Lists the work that the day would still have if each card had been asked once, and taken the time that we assume. */
+export function listMovedWork(collection: Collection): readonly Work[] {
+  const { deck, studyRows, today } = collection;
+  const reviewMs = studyRows.cardRows.filter(({ reviewDay }) => reviewDay === today).length * SECONDS_PER_CARD * 1000;
+  if (reviewMs === 0) return [];
+  const days = studyRows.days.map((row) => (row.day === today ? { ...row, reviewMs } : row));
+  const cardRows = studyRows.cardRows.map((row) => (row.isToRetry ? { ...row, isToRetry: false } : row));
+  const onTime = buildCollection(deck, { ...studyRows, days, cardRows }, today);
+  return planWork(onTime, buildReviewTask(onTime)).slice(planWork(collection, findOpenReviewTask(collection)).length);
+}
 
 /** Lists the practice that the day asks for, or that the learner has finished or put off. */
 export const listDayPractice = ({ tasks }: DayPlan): readonly Practice[] =>

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { createRandom } from '#base/random.ts';
 import { getReviewAction } from '#view/features/cards/study-actions.ts';
 import { describeUpcomingPlan } from '#view/features/day/outlook-text.ts';
+import { type DayPlan, listMovedWork } from '#study/planner/day-plan.ts';
 import { sumMinutes } from '#study/planner/fit-work.ts';
 import { getCurrentCard, gradeCurrentCard, startSession } from '#study/scheduling/session.ts';
 import { listUnstartedCourseCards } from '#study/planner/new-cards.ts';
@@ -231,6 +232,37 @@ test('a review that’s reopened after any answer has the cards and the time tha
     }
   });
   expect(answerCount).toBeGreaterThan(200);
+});
+
+test('the morning’s work is always either finished, open or said to have moved, however slow the review is', async () => {
+  const random = createRandom(1);
+  const countOpenWork = ({ open }: DayPlan) =>
+    open.flatMap((task) =>
+      task.kind === 'review' ? [] : [task, ...(task.kind === 'course' ? task.moreSteps : task.morePractice)],
+    ).length;
+  let movedTotal = 0;
+  const followSlowly = async (daysLater: number) => {
+    learner.wait(daysLater);
+    let expectedCount = countOpenWork((await learner.day()).plan);
+    for (let [task] = (await learner.day()).plan.open; task;) {
+      if (task.kind === 'review' && task.cards > 0) {
+        const elapsedMs = pick([20_000, 30_000, 60_000], Math.floor(random() * 3));
+        await withFirstCard((card) => learner.grade(card, 'review', undefined, { elapsedMs }));
+      } else if (task.kind === 'review') await learner.review();
+      else {
+        await (task.kind === 'course' ? learner.take(task.step) : learner.practise(task.practice));
+        expectedCount--;
+      }
+      const { plan, collection } = await learner.day();
+      const movedCount = listMovedWork(collection!).length;
+      expect(countOpenWork(plan) + movedCount).toBe(expectedCount);
+      movedTotal += movedCount;
+      [task] = plan.open;
+    }
+    learner.wait(1);
+  };
+  await forAnyLearner(chooseSweepSize(8, 100), async () => {}, followSlowly);
+  expect(movedTotal).toBeGreaterThan(100);
 });
 
 test('tomorrow takes the minutes that were announced at the end of today', async () => {

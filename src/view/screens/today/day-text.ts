@@ -11,6 +11,7 @@ import { findCourseFinishingPass, isAttemptListed } from '#study/progress/course
 import { describeUpcomingPlan, describeMoreDueCards } from '#view/features/day/outlook-text.ts';
 import { STUDY_MORE_LINK, type ActionLink } from '#view/features/day/task-labels.ts';
 import { formatWeekday } from '#view/features/formatting/format-date.ts';
+import { describeMovedWork } from './moved-work-text.ts';
 
 /** A review with more cards than this also offers a five-card version. */
 const LONG_REVIEW_CARDS = 15;
@@ -32,8 +33,11 @@ export function formatDayStatus({ plan, collection, isDone, today }: DayOverview
   return collection ? 'Nothing is due' : 'Cards not downloaded yet';
 }
 
-/** Returns the one sentence below the headline, which may be empty. */
-export function describeDayOutlook({ plan, collection, remainingCounts }: DayOverview): string {
+/** Returns the line below the headline, which may be empty. */
+export const describeDayOutlook = (day: DayOverview): string =>
+  `${day.collection ? describeMovedWork(day.collection) : ''} ${describeDaysAhead(day)}`.trim();
+
+function describeDaysAhead({ plan, collection, remainingCounts }: DayOverview): string {
   const { open, deadline, isDayOff, isBackFromBreak } = plan;
   if (open.length > 0) {
     if (isDayOff && collection && isReviewExpected(collection)) return 'You still have your own cards to review.';
