@@ -56,7 +56,7 @@ interface PracticeRules {
   /** Its place in the queue. With its lesson's place, a retake doesn't wait behind later concepts' practice. */
   readonly place: 'first' | 'lesson' | 'dueDay';
   readonly isNeededForDeadline: boolean;
-  /** Whether it gives its turns to the lessons on the day after any rationed practice. */
+  /** Whether a day has at most two of it, and the next day gives its turns to the lessons. */
   readonly isRationed: boolean;
   /** Whether Today offers the next entry when it isn't a task. Puzzles and checks have offers of their own. */
   readonly isOffered: boolean;

@@ -41,6 +41,7 @@ export interface DayWork {
 }
 
 const VISITS_ON_COURSE = 3;
+const MAX_RATIONED_PER_DAY = 2;
 
 export const getDayWork = memoisePerCollection((collection): DayWork => {
   const { studyRows, ownCardIds, today } = collection;
@@ -61,7 +62,7 @@ export const getDayWork = memoisePerCollection((collection): DayWork => {
   const done = [...finishedLessons, ...handledPractice];
 
   const { lessonDay, practiceDay, postponedDay, rationedDay } = findLastWorkDays(collection);
-  const waiting = selectDuePractice(allPractice, today, deadline).filter((entry) => !isHandled(entry));
+  const waiting = selectDuePractice(allPractice, today, deadline, handledPractice);
   const neededMinutes = hasCourseMovedToday(collection) ? Infinity : sumMinutes([...lessons, ...waiting, ...done]);
   const workDay = Math.max(lessonDay, practiceDay);
   const visitsWithoutWork = listStudiedDays(studyRows.days, today - 1).filter(({ day }) => day > workDay).length;
@@ -89,14 +90,20 @@ const hasCourseMovedToday = (collection: Collection): boolean =>
   findCourseFinishingPass(collection.studyRows)?.day === collection.today ||
   listCoreSectionIds(collection).some((id) => findSectionDoneDay(collection.studyRows, id) === collection.today);
 
-/** Keeps the longest wait first, except that what a deadline needs goes ahead. */
+/**
+ * Keeps the longest wait first, except that what a deadline needs goes ahead. Rationed practice piles up behind that,
+ * so a day only gets a little of it, counting what's already `handled`.
+ */
 export function selectDuePractice(
   practice: readonly Practice[],
   day: StudyDay,
   deadline: Deadline | null,
+  handled: readonly Practice[] = [],
 ): readonly Practice[] {
   const isAhead = (entry: Practice): boolean => deadline !== null && isNeededFor(deadline, entry);
-  return practice.filter(({ dueDay }) => dueDay <= day).sort((a, b) => Number(isAhead(b)) - Number(isAhead(a)));
+  const due = practice.filter((entry) => entry.dueDay <= day && !handled.includes(entry));
+  const excess = [...handled, ...due].filter(({ kind }) => practiceRules[kind].isRationed).slice(MAX_RATIONED_PER_DAY);
+  return due.filter((entry) => !excess.includes(entry)).sort((a, b) => Number(isAhead(b)) - Number(isAhead(a)));
 }
 
 /** One module's deadline only needs that module's practice. */

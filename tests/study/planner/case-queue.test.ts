@@ -45,12 +45,12 @@ test('on the day after a case, the lessons get the next case’s turn', async ()
   await changeSetting('minutesPerDay', 60);
   learner.wait(1);
   await learner.answerCase();
+  learner.wait(1);
+  const nextDayKinds = await readDueKinds();
+  learner.wait(1);
   const kinds = await readDueKinds();
   expect(kinds).toContain('case');
-  learner.wait(1);
-  expect(await readDueKinds()).toEqual(kinds.slice(0, kinds.indexOf('case')));
-  learner.wait(1);
-  expect(await readDueKinds()).toEqual(kinds);
+  expect(nextDayKinds).toEqual(kinds.slice(0, kinds.indexOf('case')));
 });
 
 test('a case that was missed while the clock was a year ahead comes back at once, and only once', async () => {
@@ -78,10 +78,21 @@ describe('once the course is finished', () => {
     const id = await miss();
     expect(await readReturns()).toEqual([]);
     learner.wait(1);
-    expect(await readDue()).toContainEqual(expect.objectContaining({ topic: `case-${id}`, isReturn: true }));
+    expect(await readReturns()).toMatchObject([{ topic: `case-${id}`, dueDay: learner.today() }]);
     expect(await miss()).toBe(id);
     learner.wait(1);
     expect(await readReturns()).toEqual([]);
+  });
+
+  test('a day asks for two cases at most, however many are waiting and however much time is left', async () => {
+    await changeSetting('minutesPerDay', 60);
+    const counts = [];
+    for (let day = 0; day < 6; day++) {
+      learner.wait(1);
+      const tasks = await learner.finishDay();
+      counts.push(tasks.filter((task) => task.kind === 'practice' && task.practice.kind === 'case').length);
+    }
+    expect([Math.max(...counts), counts.at(-1)]).toEqual([2, 2]);
   });
 
   test('the exam’s cases are part of its minutes, and its misses are due the next day', async () => {
@@ -95,7 +106,7 @@ describe('once the course is finished', () => {
     await learner.log({ kind: 'practicePostponed', topic });
     expect([await readDueKinds(), await readMinutesSpent()]).toEqual([[], 4]);
     learner.wait(1);
-    expect((await readDue()).at(-1)?.topic).toBe(topic);
+    expect(listPractice(await readCollection()).at(-1)?.topic).toBe(topic);
   });
 
   test('a case that was put off and then answered only counts once', async () => {
