@@ -1,4 +1,5 @@
 /** Simulates 90 days of study, using the app's real review queue, session, scheduler and log. */
+import type { Collection } from '#study/planner/collection.ts';
 import { buildReview } from '#study/planner/review.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { SettingName, Settings } from '#study/progress/log/settings.ts';
@@ -32,7 +33,11 @@ export interface SimulatedStudy {
   readonly dueDays: readonly number[];
 }
 
-export async function studyWithQuorum(learner: SimulatedLearner, settings: Partial<Settings>): Promise<SimulatedStudy> {
+/** Also returns the collection from before the first review. */
+export async function studyWithQuorum(
+  learner: SimulatedLearner,
+  settings: Partial<Settings>,
+): Promise<SimulatedStudy & { readonly start: Collection }> {
   let tokenCount = 0;
   let day = FIRST_SIMULATED_DAY;
   const clock = { now: () => ({ at: (day + 0.5) * 86_400_000, offset: 0 }) };
@@ -47,6 +52,7 @@ export async function studyWithQuorum(learner: SimulatedLearner, settings: Parti
     await append({ kind: 'settingChanged', name: name as SettingName, value });
   }
 
+  const start = await unwrapValue(readCollection(services));
   const answers: SimulatedAnswer[] = [];
   for (; day < FIRST_SIMULATED_DAY + SIMULATED_DAY_COUNT; day++) {
     const queue = buildReview(await unwrapValue(readCollection(services)));
@@ -60,7 +66,7 @@ export async function studyWithQuorum(learner: SimulatedLearner, settings: Parti
       session = gradeCurrentCard(session, grade, elapsedMs);
     }
   }
-  return { answers, dueDays: (await unwrapValue(progress.rows('card'))).flatMap(({ dueDay }) => dueDay ?? []) };
+  return { start, answers, dueDays: (await unwrapValue(progress.rows('card'))).flatMap(({ dueDay }) => dueDay ?? []) };
 }
 
 export function computeStudyMetrics({ answers, dueDays }: SimulatedStudy, learner: SimulatedLearner) {

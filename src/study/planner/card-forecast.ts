@@ -1,96 +1,92 @@
-/** A rough stand-in for the scheduler, which follows the course's main cards through the forecast's reviews. */
+/** Follows the course's cards, and any own cards that it's given, through the forecast's reviews. */
 import { groupBy } from '#base/group-by.ts';
 import { REMEMBERED_SHARE, getCardRecall } from '#study/progress/mastery/cards-part.ts';
-import { computeForgettingRatio } from '#study/scheduling/forgetting-ratio.ts';
-import { SECONDS_PER_CARD } from '#study/scheduling/review-time.ts';
+import { adjustRetention, computeForgettingRatio } from '#study/scheduling/forgetting-ratio.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { isMainCard } from './card-sources.ts';
 import type { Collection } from './collection.ts';
-import { isLimitedCard } from './new-cards.ts';
+import { type ForecastCard, answerCard, createForecastCard } from './forecast-card.ts';
+import { isLimitedCard, listAvailableCards } from './new-cards.ts';
+import { type Slots, countOwnCardSlots } from './time-budget.ts';
 
 export interface CardForecast {
-  /** The time for a card, including its retries. */
-  readonly minutesPerCard: number;
-  /** Reviews as many cards as there are slots for, and returns their number. */
-  readonly review: (day: StudyDay, slots: number, knownSections: ReadonlySet<string>) => number;
+  /** Answers the cards that end a section, which are part of its minutes. */
+  readonly finishSection: (section: string, day: StudyDay) => void;
+  /** Reviews as many cards as there's time for, and returns the number of answers, including retries. */
+  readonly review: (day: StudyDay, time: Slots, newCardLimit: number, known: ReadonlySet<string>) => number;
   /** Lists the key concepts whose Cards part isn't safely done. */
   readonly listUnlearnedConcepts: () => readonly string[];
 }
 
-// These are fitted to the simulated learner, with the default desired retention.
-const FIRST_INTERVAL_DAYS = 4;
-const INTERVAL_GROWTH = 4;
-const USUAL_MISS_RATE = 0.15;
-const RETRIES_PER_MISS = 1;
 /** A Cards part that isn't done yet has to reach this share, because a real learner's misses come in clumps. */
 const SAFE_REMEMBERED_SHARE = 0.85;
+/** These pull the forgetting ratio towards the simulated learner's, or one unlucky week would move the date by another. */
+const PRIOR_MISSES = { real: 24, expected: 20 };
+const CARDS_IN_SECTION = 2;
 
-export function startCardForecast(collection: Collection, newCardLimit: number): CardForecast {
-  const cards = listCards(collection);
-  const missRate = USUAL_MISS_RATE * Math.max(1, computeForgettingRatio(collection.studyRows.cardRows));
-  const concepts = Array.from(
-    groupBy(
-      cards.filter(({ isMeasured }) => isMeasured),
-      ({ concept }) => concept,
-    ),
-    ([id, conceptCards]) => {
-      const getShare = (): number => conceptCards.filter((card) => card.isRemembered).length / conceptCards.length;
-      const doneShare = REMEMBERED_SHARE.count / REMEMBERED_SHARE.outOf;
-      return { id, getShare, neededShare: getShare() >= doneShare ? doneShare : SAFE_REMEMBERED_SHARE };
-    },
+export function startCardForecast(collection: Collection, ownCards: readonly ForecastCard[]): CardForecast {
+  const forgetting = computeForgettingRatio([...collection.studyRows.cardRows, { misses: PRIOR_MISSES }]);
+  const cards = listCourseCards(collection);
+  const remembered = new Set<ForecastCard>(cards.filter(({ wasRemembered }) => wasRemembered));
+  const getShare = (list: readonly CourseCard[]): number =>
+    list.filter((card) => remembered.has(card)).length / list.length;
+  const measured = cards.filter(({ isMeasured }) => isMeasured);
+  const unlearned = [...groupBy(measured, ({ concept }) => concept)].filter(
+    ([, list]) => getShare(list) < REMEMBERED_SHARE.count / REMEMBERED_SHARE.outOf,
   );
-  let answerCount = 0;
   return {
-    minutesPerCard: ((1 + RETRIES_PER_MISS * missRate) * SECONDS_PER_CARD) / 60,
-    listUnlearnedConcepts: () =>
-      concepts.flatMap(({ id, getShare, neededShare }) => (getShare() < neededShare ? id : [])),
-    review: (day, slots, knownSections) => {
-      const newCards = cards.filter(({ isNew, section }) => isNew && knownSections.has(section));
-      const freeCards = newCards.filter(({ isLimited }) => !isLimited);
-      const limitedCards = newCards.filter(({ isLimited }) => isLimited).slice(0, newCardLimit);
-      const due = cards.filter(({ isNew, dueDay }) => !isNew && dueDay <= day).sort((a, b) => a.dueDay - b.dueDay);
-      const reviewed = [...freeCards, ...limitedCards, ...due].slice(0, slots);
-      for (const card of reviewed) {
-        // The misses are evenly spaced instead of random, so that the forecast is steady.
-        const isMissed = Math.floor(++answerCount * missRate) > Math.floor((answerCount - 1) * missRate);
-        card.isRemembered = !card.isNew && !isMissed;
-        card.isNew = false;
-        card.dueDay = day + (isMissed ? 1 : card.intervalDays);
-        card.intervalDays = isMissed ? FIRST_INTERVAL_DAYS : card.intervalDays * INTERVAL_GROWTH;
+    listUnlearnedConcepts: () => unlearned.flatMap(([id, list]) => (getShare(list) < SAFE_REMEMBERED_SHARE ? id : [])),
+    finishSection: (id, day) => {
+      const asked = cards.filter(({ memory, section }) => !memory && section === id).slice(0, CARDS_IN_SECTION);
+      for (const card of asked) answerCard(card, day, forgetting, collection.settings.retention);
+    },
+    review: (day, time, newCardLimit, known) => {
+      const ready = cards.filter(({ memory, section }) => !memory && (!section || known.has(section)));
+      const limited = ready.filter(({ isLimited }) => isLimited).slice(0, newCardLimit);
+      const course = [...ready.filter(({ isLimited }) => !isLimited), ...limited, ...listDue(cards, day)];
+      const ownNew = ownCards.filter(({ memory }) => !memory).slice(0, newCardLimit - limited.length);
+      const own = [...listDue(ownCards, day), ...ownNew].slice(0, countOwnCardSlots(time, course.length));
+      // Work only has slots on the course, where the scheduler ignores the forgetting ratio.
+      const retention = adjustRetention(collection.settings.retention, time.workSlots > 0 ? 1 : forgetting);
+      let answerCount = 0;
+      for (const card of [...own, ...course]) {
+        if (answerCount >= time.slots) break;
+        const isNew = !card.memory;
+        const isRecalled = answerCard(card, day, forgetting, retention);
+        if (isRecalled && !isNew) remembered.add(card);
+        answerCount += isRecalled ? 1 : 2;
       }
-      return reviewed.length;
+      return answerCount;
     },
   };
 }
 
-interface ForecastCard {
+const listDue = (cards: readonly ForecastCard[], day: StudyDay): readonly ForecastCard[] =>
+  cards.filter(({ memory, dueDay }) => memory && dueDay <= day).sort((a, b) => a.dueDay - b.dueDay);
+
+interface CourseCard extends ForecastCard {
   readonly concept: string;
-  readonly section: string;
+  /** The section that a new card is waiting for, if any. */
+  readonly section: string | undefined;
   /** Whether it counts towards its concept's mastery. */
   readonly isMeasured: boolean;
   readonly isLimited: boolean;
-  isNew: boolean;
-  isRemembered: boolean;
-  dueDay: StudyDay;
-  /** The interval after the card's next recall. */
-  intervalDays: number;
+  readonly wasRemembered: boolean;
 }
 
-function listCards(collection: Collection): readonly ForecastCard[] {
-  return collection.deck.cards.filter(isMainCard).flatMap((card) => {
+/** Lists the main cards, and any others that have joined the learner's reviews. */
+function listCourseCards(collection: Collection): readonly CourseCard[] {
+  const available = new Set(listAvailableCards(collection));
+  return collection.deck.cards.flatMap((card, index) => {
     const row = collection.rows.get(card.id);
-    if (row?.isSuspended) return [];
     const recall = getCardRecall(card, row, collection.today);
-    const stability = recall === 'new' ? undefined : row?.memory?.stability;
-    return {
+    if (row?.isSuspended || (recall === 'new' && !isMainCard(card) && !available.has(card))) return [];
+    return Object.assign(createForecastCard(recall === 'new' ? undefined : row, index), {
       concept: card.keyConcept,
-      section: card.section ?? '',
-      isMeasured: !card.isOutsideMastery,
+      section: available.has(card) ? undefined : card.section,
+      isMeasured: isMainCard(card) && !card.isOutsideMastery,
       isLimited: isLimitedCard(collection, card.id),
-      isNew: recall === 'new',
-      isRemembered: recall === 'remembered',
-      dueDay: row?.dueDay ?? 0,
-      intervalDays: stability === undefined ? FIRST_INTERVAL_DAYS : Math.max(1, stability) * INTERVAL_GROWTH,
-    };
+      wasRemembered: recall === 'remembered',
+    });
   });
 }

@@ -1,13 +1,13 @@
 /**
- * Plays the coming days through, to see how far a number of minutes a day gets. Today shows the result in its first
- * paint, so this shares the plan's arithmetic but doesn't load the scheduler. It assumes that every check and quiz is
- * passed.
+ * Plays the coming days through, to see how far a number of minutes a day gets and how many reviews that takes. Today
+ * shows the result in its first paint, so this shares the plan's arithmetic but doesn't load the scheduler. It assumes
+ * that every check and quiz is passed.
  */
 import { QUIZ_MINUTES } from '#study/assessment/quiz-size.ts';
 import { type CourseStep, findLastFailure } from '#study/progress/course/next-step.ts';
 import { settingRules } from '#study/progress/log/settings.ts';
 import { withChosenMinutes } from '#study/progress/projections/chosen-minutes.ts';
-import { countCardSlots } from '#study/scheduling/review-time.ts';
+import { SECONDS_PER_CARD, countCardSlots } from '#study/scheduling/review-time.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { startCardForecast } from './card-forecast.ts';
 import { type Collection, getOwnCardRows, memoisePerCollection } from './collection.ts';
@@ -15,36 +15,55 @@ import { countMinutesSpent } from './day-budget.ts';
 import { gatherDueCards } from './due-cards.ts';
 import { PROMPT_MINUTES, getPromptRate } from './explain-prompts.ts';
 import { fitWork, sumMinutes, takeTurns } from './fit-work.ts';
+import type { ForecastCard } from './forecast-card.ts';
 import { listUnstartedOwnCards } from './new-cards.ts';
 import { listPractice, type Practice, practiceRules } from './practice-queue.ts';
+import { countDaysPerReview, getLastReviewDay } from './rhythm.ts';
+import { OWN_SHARE_ON_COURSE } from './time-budget.ts';
 import { type Lesson, type Work, getDayWork, selectDuePractice, toLesson, yieldToLessons } from './work.ts';
 
-/** What's left to do at the end of a day. */
-interface WorkLeft {
+/** How things stand at the end of a day. */
+interface ForecastDay {
   readonly steps: readonly CourseStep[];
   /** The practice that's due by then, or still waiting for its lesson. */
   readonly practice: readonly Practice[];
   readonly unlearnedConcepts: readonly string[];
+  /** The answers in the day's review, including retries. */
+  readonly answerCount: number;
 }
 
 /** How many quizzes the exam's misses bring back. */
 const EXAM_RETAKES = 2;
+/** In its first month, a new card is answered about three times. */
+const ANSWERS_PER_NEW_CARD = 3;
+const DAYS_PER_MONTH = 30;
 
-/** Yields what's left before the first of `days`, and then after each of them. */
-export function* forecastDays(collection: Collection, minutes: number, days: readonly StudyDay[]): Generator<WorkLeft> {
-  const { studyRows, settings, today } = collection;
+/**
+ * Yields how things stand before the first of `days`, and then after each of them. With `ownCards`, it follows those
+ * one by one, and someone who has left the course for them stays away from it.
+ */
+export function* forecastDays(
+  collection: Collection,
+  minutes: number,
+  days: readonly StudyDay[],
+  ownCards?: readonly ForecastCard[],
+): Generator<ForecastDay> {
+  const { deck, studyRows, settings, today } = collection;
   const { newCardsPerDay } = minutes === settings.minutesPerDay ? settings : withChosenMinutes(settings, minutes);
   const { steps, deadline, ...start } = getDayWork(collection);
+  const takesCourse = start.isOnCourse || !ownCards?.length;
   let { isPracticeNext, isWorkOverdue, rationedDay } = start;
   let lessons: readonly Lesson[] = steps.filter((step) => !findLastFailure(step, studyRows)).map(toLesson);
   // Tomorrow's list includes today's results.
   let practice = listPractice({ ...collection, today: today + 1 });
-  const cards = startCardForecast(collection, newCardsPerDay);
-  const known = new Set(studyRows.known);
+  const cards = startCardForecast(collection, ownCards ?? []);
   const own = countOwnCards(collection);
-  const ownCardCount = own.due + Math.min(own.unstarted / days.length, newCardsPerDay);
-  const promptMinutes = collection.deck.prompts.length > 0 ? PROMPT_MINUTES * getPromptRate(minutes) : 0;
-  const getWorkLeft = (day: StudyDay): WorkLeft => ({
+  const ownCardCount = ownCards
+    ? 0
+    : own.due + ANSWERS_PER_NEW_CARD * Math.min(own.unstarted / DAYS_PER_MONTH, newCardsPerDay);
+  const knownSections = new Set(studyRows.known);
+  const promptMinutes = deck.prompts.length > 0 ? PROMPT_MINUTES * getPromptRate(minutes) : 0;
+  const describeDay = (day: StudyDay, answerCount: number): ForecastDay => ({
     steps: steps.filter(
       (step) =>
         lessons.some((lesson) => lesson.step === step) ||
@@ -52,37 +71,45 @@ export function* forecastDays(collection: Collection, minutes: number, days: rea
     ),
     practice: practice.filter((entry) => entry.dueDay <= day || entry.kind !== 'quiz' || !entry.part.retake),
     unlearnedConcepts: cards.listUnlearnedConcepts(),
+    answerCount,
   });
 
-  yield getWorkLeft(today);
+  yield describeDay(today, 0);
   for (const day of days) {
-    const dayMinutes = day === today ? minutes - countMinutesSpent(collection) : minutes;
-    const due = yieldToLessons(selectDuePractice(practice, day, deadline), lessons, day - rationedDay);
-    const queue = isPracticeNext ? takeTurns<Work>(due, lessons) : takeTurns<Work>(lessons, due);
+    // A weekly review has the whole week's minutes and new cards, and practice waits for it.
+    const reviewDays = getLastReviewDay(settings, day) === day ? countDaysPerReview(settings, day) : 0;
+    const dayMinutes = Math.max(1, reviewDays) * minutes;
+    const due = reviewDays > 0 ? selectDuePractice(practice, day, deadline) : [];
+    const turns = yieldToLessons(due, lessons, day - rationedDay);
+    const work = isPracticeNext ? takeTurns<Work>(turns, lessons) : takeTurns<Work>(lessons, turns);
+    const queue = takesCourse ? work : [];
     const sureWork = isWorkOverdue ? queue.slice(0, 1) : [];
-    const freeMinutes = dayMinutes - sumMinutes(sureWork) - promptMinutes;
-    const slots = Math.max(0, Math.floor(freeMinutes / cards.minutesPerCard));
-    const ownSlots = Math.floor(Math.min(ownCardCount, slots / (queue.length > 0 ? 4 : 2)));
-    const reviewedCount = cards.review(day, slots - ownSlots, known);
-    const reviewMinutes = (reviewedCount + ownSlots) * cards.minutesPerCard;
-    const done = [...sureWork, ...fitWork(queue.slice(sureWork.length), freeMinutes - reviewMinutes)];
+    const freeMinutes = dayMinutes - sumMinutes(sureWork) - (day === today ? countMinutesSpent(collection) : 0);
+    const ownSlots = countCardSlots(OWN_SHARE_ON_COURSE * dayMinutes * 60_000);
+    const ownCount = reviewDays > 0 ? Math.min(ownSlots, ownCardCount) : 0;
+    const slots = reviewDays > 0 ? countCardSlots(freeMinutes * 60_000) - ownCount : 0;
+    const time = { slots, ownSlots, workSlots: countCardSlots(sumMinutes(queue) * 60_000) };
+    const answerCount = ownCount + cards.review(day, time, reviewDays * newCardsPerDay, knownSections);
+    const workMinutes = freeMinutes - (answerCount * SECONDS_PER_CARD) / 60 - reviewDays * promptMinutes;
+    const done = [...sureWork, ...fitWork(queue.slice(sureWork.length), Math.min(minutes, workMinutes))];
 
     for (const work of done) {
-      if (work.kind === 'lesson' && work.step.kind === 'section') known.add(work.step.section.id);
+      if (work.kind !== 'lesson' || work.step.kind !== 'section') continue;
+      knownSections.add(work.step.section.id);
+      cards.finishSection(work.step.section.id, day);
     }
     lessons = lessons.filter((lesson) => !done.includes(lesson));
-    practice = listPracticeAfter(done, practice, known, day);
-    const doneLessonCount = done.filter(({ kind }) => kind === 'lesson').length;
-    if (done.length > 0) isPracticeNext = doneLessonCount === done.length;
+    practice = listPracticeAfter(done, practice, knownSections, day);
+    if (done.length > 0) isPracticeNext = done.every(({ kind }) => kind === 'lesson');
     if (done.some(({ kind }) => kind !== 'lesson' && practiceRules[kind].isRationed)) rationedDay = day;
     isWorkOverdue = done.length === 0;
-    yield getWorkLeft(day);
+    yield describeDay(day, answerCount);
   }
 }
 
 /**
- * Every day is assumed to have as many own cards as today, because there can be too many to follow one by one. The
- * counts mustn't depend on the learner's minutes, or accepting a forecast would change it.
+ * Unless it's given the own cards, the forecast assumes that every day has as many as today, because Today doesn't
+ * read them all. The counts mustn't depend on the learner's minutes, or accepting a forecast would change it.
  */
 const countOwnCards = memoisePerCollection((collection) => {
   const { today } = collection;

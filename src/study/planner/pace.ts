@@ -1,4 +1,4 @@
-/** Uses the forecast to say when the course will be finished, and how many minutes a day a deadline needs. */
+/** Uses the forecast to say when the course ends, how many minutes a day a deadline needs, and the reviews to expect. */
 import type { MasteryGoal } from '#content/compiled.ts';
 import { getCourseStepPath } from '#study/progress/course/next-step.ts';
 import { settingRules } from '#study/progress/log/settings.ts';
@@ -6,6 +6,7 @@ import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { type Collection, memoisePerCollection } from './collection.ts';
 import { listStudyDays } from './days-off.ts';
 import type { Deadline } from './deadline.ts';
+import { createForecastCard } from './forecast-card.ts';
 import { forecastDays } from './forecast.ts';
 import { getDayWork, isNeededFor } from './work.ts';
 
@@ -39,8 +40,24 @@ export function forecastCourseEnd(collection: Collection, minutes: number): Stud
   return undefined;
 }
 
-/** Says whether the learner's minutes are enough to finish the deadline's steps and master its concepts. */
-export const getDeadlinePace = memoisePerCollection((collection): DeadlinePace => {
+/** Returns the mean number of answers a day, including retries. The collection must have the rows of all the cards. */
+export function forecastReviewsPerDay(collection: Collection, dayCount: number): number {
+  const { ownCardIds, rows, settings, today } = collection;
+  const ownCards = ownCardIds
+    .map((id) => rows.get(id))
+    .filter((row) => !row?.isSuspended)
+    .map(createForecastCard);
+  const days = listStudyDays(settings, today, today + dayCount - 1);
+  const forecast = [...forecastDays(collection, settings.minutesPerDay, days, ownCards)];
+  return forecast.reduce((sum, { answerCount }) => sum + answerCount, 0) / days.length;
+}
+
+export const getDeadlinePace = memoisePerCollection((collection) =>
+  computeDeadlinePace(collection, collection.settings.minutesPerDay),
+);
+
+/** Says whether these minutes are enough to finish the deadline's steps and master its concepts. */
+export function computeDeadlinePace(collection: Collection, minutesPerDay: number): DeadlinePace {
   const { deadline } = getDayWork(collection);
   if (!deadline) return { kind: 'noDeadline' };
   const { settings, today } = collection;
@@ -50,7 +67,6 @@ export const getDeadlinePace = memoisePerCollection((collection): DeadlinePace =
     forecastShortfall(collection, deadline, minutes, allDays.slice(0, allDays.length - daysLeftOut));
   // A learner may use up half of the spare days and still be on track, or the number would change with every miss.
   const forecastLoosely = (minutes: number): Shortfall => forecast(minutes, Math.floor(spareDays / 2));
-  const { minutesPerDay } = settings;
   const missingCount = countMissing(forecastLoosely(minutesPerDay));
   if (missingCount === 0) return { kind: 'onTrack' };
 
@@ -69,7 +85,7 @@ export const getDeadlinePace = memoisePerCollection((collection): DeadlinePace =
   // With nothing to gain from more time, an exam or a spare day that doesn't fit isn't worth a warning.
   if (missing === 0 && minutes === minutesPerDay) return { kind: 'onTrack' };
   return { kind: 'outOfReach', minutes, unit, count: of - missing, of };
-});
+}
 
 export const isBehind = (collection: Collection): boolean => 'minutes' in getDeadlinePace(collection);
 

@@ -24,7 +24,9 @@ export interface ReviewTimeBudget {
 }
 
 const OWN_SHARE = 1 / 2;
-const OWN_SHARE_ON_COURSE = 1 / 4;
+export const OWN_SHARE_ON_COURSE = 1 / 4;
+
+export type Slots = Omit<ReviewTimeBudget, 'leftMs'>;
 
 export function createTimeBudget(leftMs: number): ReviewTimeBudget {
   const slots = countCardSlots(leftMs);
@@ -49,7 +51,7 @@ export function getRemainingBudget(collection: Collection): ReviewTimeBudget {
 }
 
 /** Returns how many of the remaining slots own cards may use: their share, or else any that nothing else needs. */
-export const countOwnCardSlots = ({ slots, ownSlots, workSlots }: ReviewTimeBudget, courseCardCount: number): number =>
+export const countOwnCardSlots = ({ slots, ownSlots, workSlots }: Slots, courseCardCount: number): number =>
   Math.max(0, Math.min(slots, ownSlots), slots - courseCardCount - workSlots);
 
 export interface ReviewCandidates {

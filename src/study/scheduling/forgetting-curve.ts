@@ -13,3 +13,7 @@ const CURVE_FACTOR = 0.9 ** (-1 / DECAY) - 1;
 export function recallProbability({ stability }: Pick<MemoryState, 'stability'>, elapsedDays: number): number {
   return (1 + (CURVE_FACTOR * elapsedDays) / stability) ** -DECAY;
 }
+
+/** Returns the unrounded number of days after which the probability of recall has fallen to `probability`. */
+export const getDaysUntilRecall = ({ stability }: Pick<MemoryState, 'stability'>, probability: number): number =>
+  (stability * (probability ** (-1 / DECAY) - 1)) / CURVE_FACTOR;

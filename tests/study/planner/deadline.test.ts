@@ -79,12 +79,12 @@ describe('a deadline', () => {
   test('names the minutes that it needs, and works them out again after days away', async () => {
     await changeSetting('readyBy', learner.today() + 20);
     const pace = await readPace();
-    expect(pace).toEqual({ kind: 'needsMore', minutes: 35 });
-    await changeSetting('minutesPerDay', 35);
+    expect(pace).toEqual({ kind: 'needsMore', minutes: 30 });
+    await changeSetting('minutesPerDay', 30);
     await studyFor(2);
     expect(await readPace()).toEqual({ kind: 'onTrack' });
     learner.wait(7);
-    expect(await readPace()).toEqual({ kind: 'needsMore', minutes: 45 });
+    expect(await readPace()).toEqual({ kind: 'needsMore', minutes: 50 });
   });
 
   test('says what the time covers if no setting is enough, which is about what the learner then gets through', async () => {

@@ -1,12 +1,10 @@
 import { expect, test } from 'vitest';
 import { defaultSettings } from '#study/progress/log/settings.ts';
-import { fsrs } from '#study/scheduling/fsrs.ts';
-import { simulateOutlook } from '#study/planner/outlook.ts';
+import { forecastReviewsPerDay } from '#study/planner/pace.ts';
 import {
   SIMULATED_CARD_COUNT,
   SIMULATED_DAY_COUNT,
   computeStudyMetrics,
-  FIRST_SIMULATED_DAY,
   studyWithQuorum,
 } from '#tests/support/ninety-days.ts';
 import { createSimulatedLearner, simulatedLearnerNames } from '#tests/support/simulated-learner.ts';
@@ -61,9 +59,7 @@ test.each(sampleUntilRelease(simulatedLearnerNames, 1, (name) => name === 'forge
 
 test('a learner has roughly the estimated amount of work', async () => {
   const learner = createSimulatedLearner('typical', 1);
-  const cardCounts = { cards: [], newCourseCardCount: SIMULATED_CARD_COUNT, newOwnCardCount: 0 };
-  const start = { today: FIRST_SIMULATED_DAY, leftMs: 900_000, forgetting: 1 };
-  const estimate = simulateOutlook(fsrs, { ...defaultSettings, ...cardCounts, ...start });
-  const metrics = computeStudyMetrics(await studyWithQuorum(learner, {}), learner);
-  expect(Math.abs(estimate.reviewsPerDay / metrics.reviewsPerDay - 1)).toBeLessThan(0.15);
+  const study = await studyWithQuorum(learner, {});
+  const estimate = forecastReviewsPerDay(study.start, SIMULATED_DAY_COUNT);
+  expect(Math.abs(estimate / computeStudyMetrics(study, learner).reviewsPerDay - 1)).toBeLessThan(0.15);
 });

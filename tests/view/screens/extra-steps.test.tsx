@@ -6,7 +6,7 @@ import { act, screen, waitFor } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
 import type { DayOverview } from '#study/planner/day-overview.ts';
 import { getReviewQueue } from '#study/planner/review.ts';
-import { buildOutlookInput } from '#study/planner/outlook-input.ts';
+import { listUnstartedCourseCards } from '#study/planner/new-cards.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { createConceptModel } from '#view/screens/concepts/concept-model.ts';
 import { learnScreen } from '#view/screens/learn/learn-screen.tsx';
@@ -71,13 +71,12 @@ test.each(Object.entries({ read: sectionReadEvents, skipped: sectionSkippedEvent
     await appendEvents(...events);
     expect(await readQueuedCards()).toContain('ferry-needs-two');
     expect(await readQueuedCards()).not.toContain('reply-is-lost');
-    const { newCourseCardCount } = buildOutlookInput(await unwrapValue(readCollection(services)));
+    const countNewCards = async () => listUnstartedCourseCards(await unwrapValue(readCollection(services))).length;
+    const newCardCount = await countNewCards();
     await appendEvents(firstExtraStepEvent);
     expect(await readQueuedCards()).toContain('reply-is-lost');
     // The extra step teaches two cards.
-    expect(buildOutlookInput(await unwrapValue(readCollection(services))).newCourseCardCount).toBe(
-      newCourseCardCount + 2,
-    );
+    expect(await countNewCards()).toBe(newCardCount + 2);
   },
 );
 

@@ -1,6 +1,7 @@
 import { formatCount } from '#base/plural.ts';
 import type { Settings } from '#study/progress/log/settings.ts';
 import { countDaysPerReview, isWeekly, getMaxDayMinutes } from '#study/planner/rhythm.ts';
+import { OWN_SHARE_ON_COURSE } from '#study/planner/time-budget.ts';
 import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import type { PlannedSchedule } from '#optional/card-files/worker/import/import-schedules.ts';
@@ -21,9 +22,8 @@ export function describeHistoryOutlook(
   if (dueCount === 0) return dueDatesText;
   const backlogText = `${dueDatesText} ${formatCount(dueCount, 'card is', 'cards are')} due now`;
   const limitMinutes = getMaxDayMinutes(settings, today);
-  // Lessons can take half of the day and course cards half of the review, so the imported cards only fit for sure if
-  // four times as many would.
-  if (estimateReviewMinutes(4 * dueCount) <= limitMinutes) return `${backlogText}.`;
+  // On the course, own cards can only count on their share of the time.
+  if (estimateReviewMinutes(dueCount / OWN_SHARE_ON_COURSE) <= limitMinutes) return `${backlogText}.`;
   const limitText = `${formatCount(limitMinutes, 'minute')} ${isWeekly(settings, today) ? 'a review' : 'a day'}`;
   return `${backlogText}. Catching up may take a while, because you have ${limitText}, and they’re shared with the course once you start it.`;
 }

@@ -16,7 +16,7 @@ import { formatReviewSchedule, WeeklySetting } from './weekly-setting.tsx';
 
 /** The pace settings: the daily limits, desired retention, deadline, weekly review and reminder. */
 export function PaceSection({ model, settings }: { readonly model: SettingsModel; readonly settings: Settings }) {
-  const { plan, field } = model;
+  const { field } = model;
   const collection = model.collection.value;
   return (
     <PageSection title="Your pace">
@@ -41,7 +41,7 @@ export function PaceSection({ model, settings }: { readonly model: SettingsModel
           }
           {...field('newCardsPerDay')}
         />
-        <RetentionSetting plan={plan.value} {...field('retention')} />
+        <RetentionSetting collection={collection} {...field('retention')} />
         {collection && <DeadlineDisclosure collection={collection} model={model} />}
         {collection && <WeeklyReviewDisclosure collection={collection} model={model} />}
         <ReminderSetting settings={settings} onHourChange={model.field('reminderHour').onChange} />

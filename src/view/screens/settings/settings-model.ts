@@ -1,26 +1,21 @@
 import { computed, signal } from '@preact/signals';
-import { isDeepEqual } from '#base/deep-equal.ts';
 import { defaultSettings, type SettingName, type Settings } from '#study/progress/log/settings.ts';
-import type { OutlookInput } from '#study/planner/outlook.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import type { Services } from '#device/services/services.ts';
 import type { Collection } from '#study/planner/collection.ts';
-import { buildOutlookInput } from '#study/planner/outlook-input.ts';
 import { createProgressReader } from '#view/features/page/progress-reader.ts';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 
 export type SettingsModel = ReturnType<typeof createSettingsModel>;
 
-/** Holds the learner's settings and the plan derived from them. Both are updated whenever the log changes. */
+/** Holds the learner's settings and their collection. Both are updated whenever the log changes. */
 export function createSettingsModel(services: Services) {
   const { progress, device } = services;
   const savedSettings = signal<Settings | null>(null);
   /** It's `null` while loading, or if the course's cards or the log can't be read. */
   const collection = signal<Collection | null>(null);
-  /** The input for the estimate of the reviews. */
-  const plan = signal<OutlookInput | null>(null);
   const error = signal<StorageError | null>(null);
   /** Changes that haven't been written to the log yet, oldest first. */
   const pendingChanges = signal<readonly Partial<Settings>[]>([]);
@@ -40,17 +35,12 @@ export function createSettingsModel(services: Services) {
     show: ([settingsRow, collectionResult]) => {
       if (!settingsRow.ok) error.value = settingsRow.error;
       savedSettings.value = { ...defaultSettings, ...(settingsRow.ok ? settingsRow.value : savedSettings.value) };
-      if (!collectionResult?.ok) return;
-      collection.value = collectionResult.value;
-      const nextPlan = buildOutlookInput(collectionResult.value);
-      // Replacing the plan reruns the slow review simulation, so skip it for unrelated changes such as the theme.
-      if (!isDeepEqual(nextPlan, plan.peek())) plan.value = nextPlan;
+      if (collectionResult?.ok) collection.value = collectionResult.value;
     },
   });
 
   return {
     settings,
-    plan,
     collection,
     error,
     watch: reader.watch,

@@ -19,6 +19,8 @@ const getLeadingNumber = (pattern: RegExp) => Number.parseInt(screen.getByText(p
 
 test('the retention slider only saves, and updates its review estimate, when it’s released', async () => {
   const { progress } = await renderSettings();
+  fireEvent.click(screen.getByText('How many reviews that takes'));
+  await screen.findByText(/reviews a day/);
   const reviewsPerDay = getLeadingNumber(/reviews a day/);
   const slider = screen.getByRole('slider', { name: /Desired retention/ });
   fireEvent.input(slider, { target: { value: '95' } });
