@@ -1,13 +1,13 @@
 import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Collection } from '#study/planner/collection.ts';
-import { forecastCourseEnd } from '#study/planner/pace.ts';
 import { getDayWork } from '#study/planner/work.ts';
 import { createWriteQueue } from '#device/services/journal/write-queue.ts';
 import { useServices } from '#device/services/services.ts';
 import { readCollection } from '#device/services/study/read-collection.ts';
 import type { StorageError } from '#device/storage/progress-store.ts';
 import { OptionList } from '#view/ui/answers/option-list.tsx';
+import type { AnswerOption } from '#view/ui/answers/option-row.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { StudyFrame } from '#view/ui/layout/study-frame.tsx';
@@ -16,12 +16,18 @@ import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
 import { useProgress } from '#view/features/page/use-progress.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
+import { type DeadlineFit, type MinutesChoice, listMinutesChoices } from './minutes-choices.ts';
+import styles from './minutes-screen.module.css';
 
 const TITLE = 'Minutes a day';
 const QUESTION = 'How long do you have each day?';
-const USUAL_MINUTES = [5, 10, 20, 30, 45, 60];
+const fitLabels: Readonly<Record<DeadlineFit, string>> = {
+  enough: 'Meets your deadline',
+  tight: 'Tight for your deadline',
+  tooFew: 'Not enough for your deadline',
+};
 
-/** Asks how long the learner has, and shows when each choice finishes the course. */
+/** Asks how long the learner has, and shows when each choice finishes the course and whether it meets a deadline. */
 export const minutesScreen: Screen<null> = {
   isFocused: true,
   // The forecast needs the deck, so loading it now makes the page show an error if it's unavailable.
@@ -33,7 +39,7 @@ export const minutesScreen: Screen<null> = {
 function MinutesView(): VNode {
   const services = useServices();
   const { value: collection, error, retry } = useProgress(readCollection);
-  const options = useMemo(() => collection && listOptions(collection), [collection]);
+  const options = useMemo(() => collection && listMinutesChoices(collection).map(toOption), [collection]);
   const [choice, setChoice] = useState<string>();
   const [saveError, setSaveError] = useState<StorageError | null>(null);
   const writeQueue = useMemo(() => createWriteQueue(services, setSaveError), []);
@@ -47,7 +53,7 @@ function MinutesView(): VNode {
       <StorageNotice error={error ?? saveError} onRetry={error ? retry : () => void writeQueue.flush()} />
       <div class="stack">
         <h2>{QUESTION}</h2>
-        <p class="quiet">Your review, lessons and practice will fit into that time. You can always do more.</p>
+        <p class="quiet">{describeChoices(collection)}</p>
         {options && <OptionList label={QUESTION} options={options} chosen={String(minutes)} onChoose={setChoice} />}
       </div>
       <StudyFooter>
@@ -59,18 +65,23 @@ function MinutesView(): VNode {
   );
 }
 
-function listOptions(collection: Collection): readonly { readonly id: string; readonly text: string }[] {
-  const describeEnd = (minutes: number): string => {
-    const day = forecastCourseEnd(collection, minutes);
-    return day === undefined
-      ? 'over a year'
-      : `finish around ${formatDate(day, collection.today).replaceAll(' ', '\u00A0')}`;
-  };
-  const hasStepsLeft = getDayWork(collection).steps.length > 0;
-  return [...new Set([...USUAL_MINUTES, collection.settings.minutesPerDay])]
-    .sort((a, b) => a - b)
-    .map((minutes) => ({
-      id: String(minutes),
-      text: hasStepsLeft ? `${minutes} minutes: ${describeEnd(minutes)}` : `${minutes} minutes`,
-    }));
+const toOption = ({ minutes, label, fit }: MinutesChoice): AnswerOption => ({
+  id: String(minutes),
+  text: (
+    <>
+      {label}{' '}
+      {fit && (
+        <span class={styles.fit} data-fit={fit}>
+          {fitLabels[fit]}
+        </span>
+      )}
+    </>
+  ),
+});
+
+/** A deadline needs more than the finish dates suggest, so the page says why. */
+function describeChoices(collection: Collection | undefined): string {
+  const deadline = collection && getDayWork(collection).deadline;
+  if (!deadline) return 'Your review, lessons and practice will fit into that time. You can always do more.';
+  return `To be ready by ${formatDate(deadline.day, collection.today)}, you also need time for reviews and practice after the lessons.`;
 }

@@ -37,26 +37,31 @@ const queryPrimaryButton = () => document.querySelector('[data-primary]');
 test('more minutes finish the course earlier, and saving a choice leads to Today', async () => {
   await showScreen(minutesScreen);
   await screen.findByRole('radio', { name: /^20 minutes/, checked: true });
-  const [slowEnd, usualEnd, fastEnd] = [10, 20, 45].map((minutes) => {
+  const [slowEnd, middleEnd, fastEnd] = [20, 30, 45].map((minutes) => {
     const { textContent } = screen.getByText(new RegExp(`^${minutes} minutes: finish around`));
     const date = textContent.replaceAll(/\s/g, ' ').replace(/.* around /, '');
     // A date only has its year if that isn't this one.
     return Date.parse(/\d{4}/.test(date) ? date : `${date} 2026`);
   });
-  expect(fastEnd).toBeLessThan(usualEnd!);
-  expect(usualEnd).toBeLessThan(slowEnd!);
+  screen.getByRole('radio', { name: /^5 minutes: takes about \d\smonths$/ });
+  expect(fastEnd).toBeLessThan(middleEnd!);
+  expect(middleEnd).toBeLessThan(slowEnd!);
   fireEvent.click(screen.getByRole('radio', { name: /^45 minutes/ }));
   fireEvent.click(screen.getByRole('button', { name: 'Save' }));
   await waitFor(() => expect(services.visitedPaths).toEqual(['/']));
   expect(await readMinutes()).toBe(45);
 });
 
-test('Today, Progress and Settings name the minutes that a deadline needs, and Use puts the learner on track', async () => {
+test('every screen names the same minutes for a deadline, and Use puts the learner on track', async () => {
   await setDeadline(13);
   await showScreen(progressScreen);
   const { textContent: noticeText } = await findNotice();
   const minutes = Number(/^This date needs about (\d+) minutes a day\. 14 study days/.exec(noticeText)?.[1]);
   expect(minutes).toBeGreaterThan(20);
+  await showScreen(minutesScreen);
+  const [firstEnough] = await screen.findAllByRole('radio', { name: /Meets your deadline$/ });
+  expect(firstEnough!.getAttribute('value')).toBe(String(minutes));
+  screen.getByRole('radio', { name: /Not enough for your deadline$/, checked: true });
   await showScreen(settingsScreen);
   await screen.findByText(new RegExp(`^14 study days .* about ${minutes} minutes a day`));
   await showScreen(todayScreen);
