@@ -1,12 +1,15 @@
-/** Follows the course's cards, and any own cards that it's given, through the forecast's reviews. */
+/** Follows the learner's cards through the forecast's reviews. */
 import { groupBy } from '#base/group-by.ts';
+import { settingRules } from '#study/progress/log/settings.ts';
 import { REMEMBERED_SHARE, getCardRecall } from '#study/progress/mastery/cards-part.ts';
 import { adjustRetention, computeForgettingRatio } from '#study/scheduling/forgetting-ratio.ts';
+import { countCardSlots } from '#study/scheduling/review-time.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { isMainCard } from './card-sources.ts';
-import type { Collection } from './collection.ts';
+import { type Collection, getOwnCardRows, memoisePerCollection } from './collection.ts';
+import { gatherDueCards } from './due-cards.ts';
 import { type ForecastCard, answerCard, createForecastCard } from './forecast-card.ts';
-import { isLimitedCard, listAvailableCards } from './new-cards.ts';
+import { isLimitedCard, listAvailableCards, listUnstartedOwnCards } from './new-cards.ts';
 import { type Slots, countOwnCardSlots } from './time-budget.ts';
 
 export interface CardForecast {
@@ -23,13 +26,18 @@ const SAFE_REMEMBERED_SHARE = 0.85;
 /** These pull the forgetting ratio towards the simulated learner's, or one unlucky week would move the date by another. */
 const PRIOR_MISSES = { real: 24, expected: 20 };
 const CARDS_IN_SECTION = 2;
+/** In its first month, a new card is answered about three times. */
+const ANSWERS_PER_NEW_CARD = 3;
+const DAYS_PER_MONTH = 30;
 
-export function startCardForecast(collection: Collection, ownCards: readonly ForecastCard[]): CardForecast {
+/** Without `ownCards`, every day is assumed to have as many as today, because Today doesn't read all their rows. */
+export function startCardForecast(collection: Collection, ownCards: readonly ForecastCard[] | undefined): CardForecast {
   const forgetting = computeForgettingRatio([...collection.studyRows.cardRows, { misses: PRIOR_MISSES }]);
-  const cards = listCourseCards(collection);
-  const remembered = new Set<ForecastCard>(cards.filter(({ wasRemembered }) => wasRemembered));
+  const cards = listCourseCards(collection).map((card) => ({ ...card }));
+  const followed = ownCards ?? [];
+  const assumed = ownCards ? { due: 0, unstarted: 0 } : countOwnCards(collection);
   const getShare = (list: readonly CourseCard[]): number =>
-    list.filter((card) => remembered.has(card)).length / list.length;
+    list.filter(({ isLearned }) => isLearned).length / list.length;
   const measured = cards.filter(({ isMeasured }) => isMeasured);
   const unlearned = [...groupBy(measured, ({ concept }) => concept)].filter(
     ([, list]) => getShare(list) < REMEMBERED_SHARE.count / REMEMBERED_SHARE.outOf,
@@ -44,17 +52,15 @@ export function startCardForecast(collection: Collection, ownCards: readonly For
       const ready = cards.filter(({ memory, section }) => !memory && (!section || known.has(section)));
       const limited = ready.filter(({ isLimited }) => isLimited).slice(0, newCardLimit);
       const course = [...ready.filter(({ isLimited }) => !isLimited), ...limited, ...listDue(cards, day)];
-      const ownNew = ownCards.filter(({ memory }) => !memory).slice(0, newCardLimit - limited.length);
-      const own = [...listDue(ownCards, day), ...ownNew].slice(0, countOwnCardSlots(time, course.length));
+      const ownNew = followed.filter(({ memory }) => !memory).slice(0, newCardLimit - limited.length);
+      const own = [...listDue(followed, day), ...ownNew].slice(0, countOwnCardSlots(time, course.length));
       // Work only has slots on the course, where the scheduler ignores the forgetting ratio.
       const retention = adjustRetention(collection.settings.retention, time.workSlots > 0 ? 1 : forgetting);
-      let answerCount = 0;
+      const assumedNew = Math.min(assumed.unstarted / DAYS_PER_MONTH, newCardLimit);
+      let answerCount = Math.min(time.ownSlots, assumed.due + ANSWERS_PER_NEW_CARD * assumedNew);
       for (const card of [...own, ...course]) {
         if (answerCount >= time.slots) break;
-        const isNew = !card.memory;
-        const isRecalled = answerCard(card, day, forgetting, retention);
-        if (isRecalled && !isNew) remembered.add(card);
-        answerCount += isRecalled ? 1 : 2;
+        answerCount += answerCard(card, day, forgetting, retention) ? 1 : 2;
       }
       return answerCount;
     },
@@ -64,6 +70,15 @@ export function startCardForecast(collection: Collection, ownCards: readonly For
 const listDue = (cards: readonly ForecastCard[], day: StudyDay): readonly ForecastCard[] =>
   cards.filter(({ memory, dueDay }) => memory && dueDay <= day).sort((a, b) => a.dueDay - b.dueDay);
 
+/** The counts mustn't depend on the learner's minutes, or accepting a forecast would change it. */
+const countOwnCards = memoisePerCollection((collection) => {
+  const { today } = collection;
+  const reviewed = getOwnCardRows(collection).filter((row) => row.reviewDay === today && row.introducedDay !== today);
+  const maxSlots = countCardSlots(settingRules.minutesPerDay.most * 60_000);
+  const due = reviewed.length + gatherDueCards(collection, today, maxSlots).own.length;
+  return { due, unstarted: listUnstartedOwnCards(collection).length };
+});
+
 interface CourseCard extends ForecastCard {
   readonly concept: string;
   /** The section that a new card is waiting for, if any. */
@@ -71,11 +86,10 @@ interface CourseCard extends ForecastCard {
   /** Whether it counts towards its concept's mastery. */
   readonly isMeasured: boolean;
   readonly isLimited: boolean;
-  readonly wasRemembered: boolean;
 }
 
 /** Lists the main cards, and any others that have joined the learner's reviews. */
-function listCourseCards(collection: Collection): readonly CourseCard[] {
+const listCourseCards = memoisePerCollection((collection): readonly CourseCard[] => {
   const available = new Set(listAvailableCards(collection));
   return collection.deck.cards.flatMap((card, index) => {
     const row = collection.rows.get(card.id);
@@ -86,7 +100,7 @@ function listCourseCards(collection: Collection): readonly CourseCard[] {
       section: available.has(card) ? undefined : card.section,
       isMeasured: isMainCard(card) && !card.isOutsideMastery,
       isLimited: isLimitedCard(collection, card.id),
-      wasRemembered: recall === 'remembered',
+      isLearned: recall === 'remembered',
     });
   });
-}
+});

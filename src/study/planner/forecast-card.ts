@@ -11,6 +11,8 @@ export interface ForecastCard {
   dueDay: StudyDay;
   /** Each answer adds its chance of a miss, and reaching 1 is a miss. That's steadier than missing cards at random. */
   missDebt: number;
+  /** Whether it counts towards mastery. The forecast's own misses don't undo that, or more minutes could look worse. */
+  isLearned: boolean;
 }
 
 const FIRST_MISS_CHANCE = 0.2;
@@ -23,6 +25,7 @@ export const createForecastCard = (row: CardRow | undefined, index: number): For
   lastDay: row?.lastDay ?? 0,
   dueDay: row?.dueDay ?? 0,
   missDebt: (index * GOLDEN_RATIO) % 1,
+  isLearned: false,
 });
 
 /** Changes the card as a review would, for a learner with this forgetting ratio. Returns whether it was recalled. */
@@ -32,6 +35,7 @@ export function answerCard(card: ForecastCard, day: StudyDay, forgetting: number
   const missDebt = card.missDebt + forgetting * missChance;
   const isRecalled = missDebt < 1;
   card.missDebt = missDebt % 1;
+  card.isLearned ||= isRecalled && memory !== null;
   card.memory = isRecalled ? getMemoryAfterGood(memory, missChance) : getMemoryAfterAgain(memory);
   card.lastDay = day;
   card.dueDay = day + (isRecalled ? Math.max(2, Math.round(getDaysUntilRecall(card.memory, retention))) : 1);

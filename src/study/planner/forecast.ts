@@ -5,18 +5,15 @@
  */
 import { QUIZ_MINUTES } from '#study/assessment/quiz-size.ts';
 import { type CourseStep, findLastFailure } from '#study/progress/course/next-step.ts';
-import { settingRules } from '#study/progress/log/settings.ts';
 import { withChosenMinutes } from '#study/progress/projections/chosen-minutes.ts';
 import { SECONDS_PER_CARD, countCardSlots } from '#study/scheduling/review-time.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { startCardForecast } from './card-forecast.ts';
-import { type Collection, getOwnCardRows, memoisePerCollection } from './collection.ts';
+import type { Collection } from './collection.ts';
 import { countMinutesSpent } from './day-budget.ts';
-import { gatherDueCards } from './due-cards.ts';
 import { PROMPT_MINUTES, getPromptRate } from './explain-prompts.ts';
 import { fitWork, sumMinutes, takeTurns } from './fit-work.ts';
 import type { ForecastCard } from './forecast-card.ts';
-import { listUnstartedOwnCards } from './new-cards.ts';
 import { listPractice, type Practice, practiceRules } from './practice-queue.ts';
 import { countDaysPerReview, getLastReviewDay } from './rhythm.ts';
 import { OWN_SHARE_ON_COURSE } from './time-budget.ts';
@@ -34,9 +31,6 @@ interface ForecastDay {
 
 /** How many quizzes the exam's misses bring back. */
 const EXAM_RETAKES = 2;
-/** In its first month, a new card is answered about three times. */
-const ANSWERS_PER_NEW_CARD = 3;
-const DAYS_PER_MONTH = 30;
 
 /**
  * Yields how things stand before the first of `days`, and then after each of them. With `ownCards`, it follows those
@@ -51,16 +45,12 @@ export function* forecastDays(
   const { deck, studyRows, settings, today } = collection;
   const { newCardsPerDay } = minutes === settings.minutesPerDay ? settings : withChosenMinutes(settings, minutes);
   const { steps, deadline, ...start } = getDayWork(collection);
-  const takesCourse = start.isOnCourse || !ownCards?.length;
+  const isTakingCourse = start.isOnCourse || !ownCards?.length;
   let { isPracticeNext, isWorkOverdue, rationedDay } = start;
   let lessons: readonly Lesson[] = steps.filter((step) => !findLastFailure(step, studyRows)).map(toLesson);
   // Tomorrow's list includes today's results.
   let practice = listPractice({ ...collection, today: today + 1 });
-  const cards = startCardForecast(collection, ownCards ?? []);
-  const own = countOwnCards(collection);
-  const ownCardCount = ownCards
-    ? 0
-    : own.due + ANSWERS_PER_NEW_CARD * Math.min(own.unstarted / DAYS_PER_MONTH, newCardsPerDay);
+  const cards = startCardForecast(collection, ownCards);
   const knownSections = new Set(studyRows.known);
   const promptMinutes = deck.prompts.length > 0 ? PROMPT_MINUTES * getPromptRate(minutes) : 0;
   const describeDay = (day: StudyDay, answerCount: number): ForecastDay => ({
@@ -80,16 +70,17 @@ export function* forecastDays(
     const reviewDays = getLastReviewDay(settings, day) === day ? countDaysPerReview(settings, day) : 0;
     const dayMinutes = Math.max(1, reviewDays) * minutes;
     const due = reviewDays > 0 ? selectDuePractice(practice, day, deadline) : [];
-    const turns = yieldToLessons(due, lessons, day - rationedDay);
-    const work = isPracticeNext ? takeTurns<Work>(turns, lessons) : takeTurns<Work>(lessons, turns);
-    const queue = takesCourse ? work : [];
+    const duePractice = yieldToLessons(due, lessons, day - rationedDay);
+    const turns = isPracticeNext ? takeTurns<Work>(duePractice, lessons) : takeTurns<Work>(lessons, duePractice);
+    const queue = isTakingCourse ? turns : [];
     const sureWork = isWorkOverdue ? queue.slice(0, 1) : [];
     const freeMinutes = dayMinutes - sumMinutes(sureWork) - (day === today ? countMinutesSpent(collection) : 0);
-    const ownSlots = countCardSlots(OWN_SHARE_ON_COURSE * dayMinutes * 60_000);
-    const ownCount = reviewDays > 0 ? Math.min(ownSlots, ownCardCount) : 0;
-    const slots = reviewDays > 0 ? countCardSlots(freeMinutes * 60_000) - ownCount : 0;
-    const time = { slots, ownSlots, workSlots: countCardSlots(sumMinutes(queue) * 60_000) };
-    const answerCount = ownCount + cards.review(day, time, reviewDays * newCardsPerDay, knownSections);
+    const time = {
+      slots: countCardSlots(freeMinutes * 60_000),
+      ownSlots: countCardSlots(OWN_SHARE_ON_COURSE * dayMinutes * 60_000),
+      workSlots: countCardSlots(sumMinutes(queue) * 60_000),
+    };
+    const answerCount = reviewDays > 0 ? cards.review(day, time, reviewDays * newCardsPerDay, knownSections) : 0;
     const workMinutes = freeMinutes - (answerCount * SECONDS_PER_CARD) / 60 - reviewDays * promptMinutes;
     const done = [...sureWork, ...fitWork(queue.slice(sureWork.length), Math.min(minutes, workMinutes))];
 
@@ -106,18 +97,6 @@ export function* forecastDays(
     yield describeDay(day, answerCount);
   }
 }
-
-/**
- * Unless it's given the own cards, the forecast assumes that every day has as many as today, because Today doesn't
- * read them all. The counts mustn't depend on the learner's minutes, or accepting a forecast would change it.
- */
-const countOwnCards = memoisePerCollection((collection) => {
-  const { today } = collection;
-  const reviewed = getOwnCardRows(collection).filter((row) => row.reviewDay === today && row.introducedDay !== today);
-  const maxSlots = countCardSlots(settingRules.minutesPerDay.most * 60_000);
-  const due = reviewed.length + gatherDueCards(collection, today, maxSlots).own.length;
-  return { due, unstarted: listUnstartedOwnCards(collection).length };
-});
 
 /** Removes the practice that was `done` on `day`, and makes due what that day's lessons and exam lead to. */
 function listPracticeAfter(
