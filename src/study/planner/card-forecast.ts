@@ -1,7 +1,7 @@
 /** Follows the learner's cards through the forecast's reviews. */
 import { groupBy } from '#base/group-by.ts';
 import { settingRules } from '#study/progress/log/settings.ts';
-import { REMEMBERED_SHARE, getCardRecall } from '#study/progress/mastery/cards-part.ts';
+import { LEARNED_SHARE, isCardLearned, isCardStarted } from '#study/progress/mastery/cards-part.ts';
 import { adjustRetention, computeForgettingRatio } from '#study/scheduling/forgetting-ratio.ts';
 import { countCardSlots } from '#study/scheduling/review-time.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
@@ -22,7 +22,7 @@ export interface CardForecast {
 }
 
 /** A Cards part that isn't done yet has to reach this share, because a real learner's misses come in clumps. */
-const SAFE_REMEMBERED_SHARE = 0.85;
+const SAFE_LEARNED_SHARE = 0.85;
 /** These pull the forgetting ratio towards the simulated learner's, or one unlucky week would move the date by another. */
 const PRIOR_MISSES = { real: 24, expected: 20 };
 const CARDS_IN_SECTION = 2;
@@ -40,10 +40,10 @@ export function startCardForecast(collection: Collection, ownCards: readonly For
     list.filter(({ isLearned }) => isLearned).length / list.length;
   const measured = cards.filter(({ isMeasured }) => isMeasured);
   const unlearned = [...groupBy(measured, ({ concept }) => concept)].filter(
-    ([, list]) => getShare(list) < REMEMBERED_SHARE.count / REMEMBERED_SHARE.outOf,
+    ([, list]) => getShare(list) < LEARNED_SHARE.count / LEARNED_SHARE.outOf,
   );
   return {
-    listUnlearnedConcepts: () => unlearned.flatMap(([id, list]) => (getShare(list) < SAFE_REMEMBERED_SHARE ? id : [])),
+    listUnlearnedConcepts: () => unlearned.flatMap(([id, list]) => (getShare(list) < SAFE_LEARNED_SHARE ? id : [])),
     finishSection: (id, day) => {
       const asked = cards.filter(({ memory, section }) => !memory && section === id).slice(0, CARDS_IN_SECTION);
       for (const card of asked) answerCard(card, day, forgetting, collection.settings.retention);
@@ -93,14 +93,14 @@ const listCourseCards = memoisePerCollection((collection): readonly CourseCard[]
   const available = new Set(listAvailableCards(collection));
   return collection.deck.cards.flatMap((card, index) => {
     const row = collection.rows.get(card.id);
-    const recall = getCardRecall(card, row, collection.today);
-    if (row?.isSuspended || (recall === 'new' && !isMainCard(card) && !available.has(card))) return [];
-    return Object.assign(createForecastCard(recall === 'new' ? undefined : row, index), {
+    const isNew = !isCardStarted(card, row);
+    if (row?.isSuspended || (isNew && !isMainCard(card) && !available.has(card))) return [];
+    return Object.assign(createForecastCard(isNew ? undefined : row, index), {
       concept: card.keyConcept,
       section: available.has(card) ? undefined : card.section,
       isMeasured: isMainCard(card) && !card.isOutsideMastery,
       isLimited: isLimitedCard(collection, card.id),
-      isLearned: recall === 'remembered',
+      isLearned: isCardLearned(row),
     });
   });
 });

@@ -11,7 +11,7 @@ export interface ForecastCard {
   dueDay: StudyDay;
   /** Each answer adds its chance of a miss, and reaching 1 is a miss. That's steadier than missing cards at random. */
   missDebt: number;
-  /** Whether it counts towards mastery. The forecast's own misses don't undo that, or more minutes could look worse. */
+  /** Whether it counts towards mastery. */
   isLearned: boolean;
 }
 

@@ -3,7 +3,6 @@
  * shows the result in its first paint, so this shares the plan's arithmetic but doesn't load the scheduler. It assumes
  * that every check and quiz is passed.
  */
-import { QUIZ_MINUTES } from '#study/assessment/quiz-size.ts';
 import { type CourseStep, findLastFailure } from '#study/progress/course/next-step.ts';
 import { withChosenMinutes } from '#study/progress/projections/chosen-minutes.ts';
 import { SECONDS_PER_CARD, countCardSlots } from '#study/scheduling/review-time.ts';
@@ -22,15 +21,12 @@ import { type Lesson, type Work, getDayWork, selectDuePractice, toLesson, yieldT
 /** How things stand at the end of a day. */
 interface ForecastDay {
   readonly steps: readonly CourseStep[];
-  /** The practice that's due by then, or still waiting for its lesson. */
+  /** The practice that's left, whether or not it's due. */
   readonly practice: readonly Practice[];
   readonly unlearnedConcepts: readonly string[];
   /** The answers in the day's review, including retries. */
   readonly answerCount: number;
 }
-
-/** How many quizzes the exam's misses bring back. */
-const EXAM_RETAKES = 2;
 
 /**
  * Yields how things stand before the first of `days`, and then after each of them. With `ownCards`, it follows those
@@ -53,18 +49,18 @@ export function* forecastDays(
   const cards = startCardForecast(collection, ownCards);
   const knownSections = new Set(studyRows.known);
   const promptMinutes = deck.prompts.length > 0 ? PROMPT_MINUTES * getPromptRate(minutes) : 0;
-  const describeDay = (day: StudyDay, answerCount: number): ForecastDay => ({
+  const describeDay = (answerCount: number): ForecastDay => ({
     steps: steps.filter(
       (step) =>
         lessons.some((lesson) => lesson.step === step) ||
         (step.kind === 'check' && practice.some((entry) => entry.kind === 'check' && entry.module === step.module.id)),
     ),
-    practice: practice.filter((entry) => entry.dueDay <= day || entry.kind !== 'quiz' || !entry.part.retake),
+    practice,
     unlearnedConcepts: cards.listUnlearnedConcepts(),
     answerCount,
   });
 
-  yield describeDay(today, 0);
+  yield describeDay(0);
   for (const day of days) {
     // A weekly review has the whole week's minutes and new cards, and practice waits for it.
     const reviewDays = getLastReviewDay(settings, day) === day ? countDaysPerReview(settings, day) : 0;
@@ -94,11 +90,11 @@ export function* forecastDays(
     if (done.length > 0) isPracticeNext = done.every(({ kind }) => kind === 'lesson');
     if (done.some(({ kind }) => kind !== 'lesson' && practiceRules[kind].isRationed)) rationedDay = day;
     isWorkOverdue = done.length === 0;
-    yield describeDay(day, answerCount);
+    yield describeDay(answerCount);
   }
 }
 
-/** Removes the practice that was `done` on `day`, and makes due what that day's lessons and exam lead to. */
+/** Removes the practice that was `done` on `day`, and makes due what that day's lessons lead to. */
 function listPracticeAfter(
   done: readonly Work[],
   practice: readonly Practice[],
@@ -107,14 +103,8 @@ function listPracticeAfter(
 ): readonly Practice[] {
   const isTaught = ({ dueDay, lesson }: Practice): boolean =>
     dueDay === Infinity && lesson.length > 0 && lesson.every((section) => knownSections.has(section));
-  const waiting = practice
+  return practice
     .filter((entry) => !done.includes(entry))
-    .map((entry) => (isTaught(entry) ? { ...entry, dueDay: day + 1 } : entry));
-  // A retake stands in as a short exam, because any concept may need one.
-  const retakes = done.flatMap((work) =>
-    work.kind === 'exam' && work.minutes > QUIZ_MINUTES
-      ? Array.from({ length: EXAM_RETAKES }, () => ({ ...work, minutes: QUIZ_MINUTES, dueDay: day + 1 }))
-      : [],
-  );
-  return [...waiting, ...retakes].sort((a, b) => a.dueDay - b.dueDay || 0);
+    .map((entry) => (isTaught(entry) ? { ...entry, dueDay: day + 1 } : entry))
+    .sort((a, b) => a.dueDay - b.dueDay || 0);
 }

@@ -2,7 +2,9 @@
  * A *picked* review asks a few chosen cards whether or not they're due, and its grades count as usual. It practises the
  * weakest ideas, or the cards that a concept still needs.
  */
-import { getCardRecall } from '#study/progress/mastery/cards-part.ts';
+import { isCardLearned, isCardStarted } from '#study/progress/mastery/cards-part.ts';
+import { computeMastery } from '#study/progress/mastery/mastery.ts';
+import { listCardsToRefresh } from '#study/progress/mastery/refresh.ts';
 import { countDaysSinceGrade } from '#study/scheduling/card-schedule.ts';
 import { selectMeasuredCards } from '#study/scheduling/concept-memory.ts';
 import { recallProbability } from '#study/scheduling/forgetting-curve.ts';
@@ -46,17 +48,24 @@ export function pickCardsForIdeas(collection: Collection, ideas: readonly WeakId
   return [...new Set([...missedIds, ...otherIds])].slice(0, MAX_CARDS);
 }
 
-/** Picks the started cards that would count towards the concept's mastery if the learner recalled them today. */
-export function pickCardsForConcept({ deck, rows, today }: Collection, conceptId: string): readonly string[] {
-  return selectMeasuredCards(deck.cards.filter(({ keyConcept }) => keyConcept === conceptId))
-    .filter((card) => {
-      const row = rows.get(card.id);
-      return (
-        !row?.isSuspended && row?.lastDay !== today && !['remembered', 'new'].includes(getCardRecall(card, row, today))
-      );
-    })
+/**
+ * Picks the concept's cards that need a refresh if it's flagged, or else its started main cards that aren't learned yet.
+ * It leaves out those that were answered today, because only a day's first answer counts.
+ */
+export function pickCardsForConcept(collection: Collection, conceptId: string): readonly string[] {
+  const { deck, rows, today } = collection;
+  const cards = deck.cards.filter(({ keyConcept }) => keyConcept === conceptId);
+  const isFlagged = computeMastery(collection).some(
+    ({ concept, needsRefresh }) => needsRefresh && concept.id === conceptId,
+  );
+  const unlearnedRows = selectMeasuredCards(cards).flatMap((card) => {
+    const row = rows.get(card.id);
+    return row && !row.isSuspended && isCardStarted(card, row) && !isCardLearned(row) ? row : [];
+  });
+  return (isFlagged ? listCardsToRefresh(cards, rows, today) : unlearnedRows)
+    .filter(({ lastDay }) => lastDay !== today)
     .slice(0, MAX_CARDS)
-    .map(({ id }) => id);
+    .map(({ card }) => card);
 }
 
 /** The IDs come from a link, so any that aren't active cards of the course are left out. */

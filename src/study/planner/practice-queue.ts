@@ -19,7 +19,7 @@ import {
 } from '#study/progress/course/quiz-history.ts';
 import { findSectionDoneDay } from '#study/progress/course/section-done-day.ts';
 import { PUZZLE_MINUTES } from '#study/progress/mastery/puzzle-part.ts';
-import { computeQuizPart, endOfWait, type QuizPart } from '#study/progress/mastery/quiz-part.ts';
+import { computeQuizPart, type QuizPart } from '#study/progress/mastery/quiz-part.ts';
 import type { QuizResult } from '#study/progress/projections/rows.ts';
 import { isImpossibleDay } from '#study/scheduling/next-day.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
@@ -145,6 +145,10 @@ export function findDayAfter(lesson: readonly string[], { studyRows, today }: Co
   return isImpossibleDay(lastDay, today) ? 0 : lastDay + 1;
 }
 
+/** If a wrong clock put the logged day in the future, the wait for the next one is over. */
+const getNextDay = (loggedDay: StudyDay, today: StudyDay): StudyDay =>
+  isImpossibleDay(loggedDay, today) ? today : loggedDay + 1;
+
 export const listCoreSectionIds = ({ studyRows }: Collection): readonly string[] =>
   studyRows.modules.flatMap(({ sections }) => sections.map(({ id }) => id));
 
@@ -180,15 +184,15 @@ function findRetake(module: ModuleSummary, collection: Collection): Practice | u
   };
 }
 
-/** After its lesson, a quiz is due if it hasn't been taken, on the day after a failure, and when a pass ends. */
+/** After its lesson, a quiz is due until it's passed. A failed one waits for the next day. */
 function findQuiz(concept: MasteryGoal, collection: Collection): Practice | undefined {
   const { studyRows, today } = collection;
   const { quizHistory } = studyRows;
   const earlierResults = quizHistory.results.filter(({ day }) => day !== today);
   const part = computeQuizPart(concept, { ...quizHistory, results: earlierResults }, today);
-  if (!part) return undefined;
+  if (!part || part.isDone) return undefined;
   const { lesson } = concept;
-  const retakeDay = part.retake?.dueDay ?? (part.result ? endOfWait(part.result.day, 1, today) : 0);
+  const retakeDay = part.result ? getNextDay(part.result.day, today) : 0;
   const dueDay = Math.max(findDayAfter(lesson, collection), retakeDay);
   const topic = getConceptTopic(concept.id);
   const isFinishedToday = isTakenToday(quizHistory, topic, today);
@@ -225,7 +229,7 @@ function findCaseEntry(item: CaseMetadata, collection: Collection): Practice | u
     return isListed ? { ...entry, isReturn: false, dueDay: findDayAfter(lesson, collection) } : undefined;
   }
   const { day, isInExam } = record.latest;
-  const dueDay = endOfWait(day, 1, today);
+  const dueDay = getNextDay(day, today);
   if (day === today && !isInExam) return { ...entry, isReturn: false, dueDay, isFinishedToday: true };
   return isWaitingToReturn(record) ? { ...entry, isReturn: true, dueDay } : undefined;
 }

@@ -86,18 +86,6 @@ test('on the day of a quiz, a concept’s page only links to its result, even if
   expect(listQuizPaths()).toEqual(['/quiz/raft/', '/quiz/raft/#start']);
 });
 
-test('a retake names its cause on the concept’s page and in Quiz and checks', async () => {
-  const services = await createServices([...passEvents, ...buildFinishedQuiz('quiz-raft', 4)]);
-  services.advanceTime({ days: 34 });
-  await renderScreen(conceptScreen, { concept: 'raft' }, services);
-  await screen.findByRole('heading', { name: 'Quiz due again' });
-  screen.getByText('Last tested 34 days ago');
-  await expectLinkText('/quiz/raft/#start', /^Retake the Raft quiz/);
-  cleanup();
-  await renderScreen(checksScreen, {}, services);
-  await expectLinkText('/quiz/raft/', /Quiz due again · Last tested 34 days ago$/);
-});
-
 test('the closing page prints the exam’s latest score', async () => {
   const services = await createServices(passEvents);
   await renderScreen(courseEndScreen, {}, services);

@@ -22,9 +22,12 @@ export const emptyQuizHistory: QuizHistoryRow = { started: [], results: [] };
 export const listResults = ({ results }: QuizHistoryRow, topic: string, today: StudyDay): readonly QuizResult[] =>
   results.filter((result) => result.topic === topic && !(result.isUnfinished && result.day === today));
 
-/** Returns the topic's result that counts now. */
-export const findLatestResult = (history: QuizHistoryRow, topic: string, today: StudyDay): QuizResult | undefined =>
-  findCountedResult(listResults(history, topic, today));
+/** Returns the topic's result that counts now. A passed quiz stays passed, so only another pass replaces its result. */
+export function findLatestResult(history: QuizHistoryRow, topic: string, today: StudyDay): QuizResult | undefined {
+  const results = listResults(history, topic, today);
+  const passes = results.filter(({ passed }) => passed && isConceptTopic(topic));
+  return findCountedResult(passes) ?? findCountedResult(results);
+}
 
 /** An exam never lapses, so its result doesn't depend on the day. */
 export const findExamResult = ({ results }: QuizHistoryRow): QuizResult | undefined =>

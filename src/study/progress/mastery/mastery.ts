@@ -1,6 +1,7 @@
 /**
- * A key concept is mastered when its lesson, cards, quiz and puzzle are done, and the quiz isn't due again. Every screen gets
- * a concept's status from here. A course may lack any of the parts, and a concept then only needs the ones it has.
+ * A key concept is mastered when its lesson, cards, quiz and puzzle are done, and only the learner can undo any of them.
+ * Every screen gets a concept's status from here. A course may lack any of the parts, and a concept then only needs the
+ * ones it has.
  */
 import { groupBy } from '#base/group-by.ts';
 import type { Deck, MasteryGoal } from '#content/compiled.ts';
@@ -11,13 +12,15 @@ import { type CardsPart, computeCardsPart } from './cards-part.ts';
 import { type LessonPart, computeLessonPart } from './lesson-part.ts';
 import { type PuzzlePart, computePuzzlePart } from './puzzle-part.ts';
 import { type QuizPart, computeQuizPart } from './quiz-part.ts';
+import { listCardsToRefresh } from './refresh.ts';
 
 export type MasteryPart = LessonPart | CardsPart | QuizPart | PuzzlePart;
 
 export interface ConceptMastery {
   readonly concept: MasteryGoal;
-  /** `dueAgain` applies whenever the quiz is, even if another part isn't done. */
-  readonly status: 'notStarted' | 'started' | 'dueAgain' | 'mastered';
+  readonly status: 'notStarted' | 'started' | 'mastered';
+  /** Whether a mastered concept's cards are being forgotten. It still counts as mastered. */
+  readonly needsRefresh: boolean;
   /** The parts that the concept has, in the order lesson, cards, quiz and puzzle. */
   readonly parts: readonly MasteryPart[];
 }
@@ -34,13 +37,16 @@ interface MasteryInput {
 export function computeMastery({ deck, rows, studyRows, today }: MasteryInput): readonly ConceptMastery[] {
   const cardsByConcept = groupBy(deck.cards, ({ keyConcept }) => keyConcept);
   return deck.masteryGoals.map((concept) => {
+    const cards = cardsByConcept.get(concept.id) ?? [];
     const parts = [
       computeLessonPart(concept, studyRows),
-      computeCardsPart(cardsByConcept.get(concept.id) ?? [], rows, today),
+      computeCardsPart(cards, rows),
       computeQuizPart(concept, studyRows.quizHistory, today),
       computePuzzlePart(concept, studyRows.puzzles),
     ].filter((part) => part !== undefined);
-    return { concept, parts, status: getStatus(parts) };
+    const status = getStatus(parts);
+    const needsRefresh = status === 'mastered' && listCardsToRefresh(cards, rows, today).length > 0;
+    return { concept, parts, status, needsRefresh };
   });
 }
 
@@ -50,16 +56,12 @@ export const findPart = <Kind extends MasteryPart['kind']>(
 ): Extract<MasteryPart, { kind: Kind }> | undefined =>
   parts.find((part): part is Extract<MasteryPart, { kind: Kind }> => part.kind === kind);
 
-export const isQuizDueAgain = (part: MasteryPart): boolean => part.kind === 'quiz' && part.retake?.isDue === true;
-
 /**
  * Returns the first open part that the learner can work on today. A quiz that was taken today has to wait. So do the
  * cards, because they count through the reviews, so they only come up when nothing else is left.
  */
 export function findNextPart({ parts }: ConceptMastery): MasteryPart | undefined {
-  const openParts = parts
-    .filter((part) => !part.isDone || isQuizDueAgain(part))
-    .filter((part) => part.kind !== 'quiz' || !part.todaysResult);
+  const openParts = parts.filter((part) => !part.isDone).filter((part) => part.kind !== 'quiz' || !part.todaysResult);
   return openParts.find(({ kind }) => kind !== 'cards') ?? openParts[0];
 }
 
@@ -67,7 +69,6 @@ function getStatus(parts: readonly MasteryPart[]): ConceptMastery['status'] {
   // Another concept's lesson, a check or a puzzle can add one of this concept's cards, which isn't starting it.
   const startingParts = parts.filter(({ kind }) => kind === 'lesson' || kind === 'quiz');
   if (!(startingParts.length > 0 ? startingParts : parts).some(({ isStarted }) => isStarted)) return 'notStarted';
-  if (parts.some(isQuizDueAgain)) return 'dueAgain';
   return parts.every(({ isDone }) => isDone) ? 'mastered' : 'started';
 }
 

@@ -3,4 +3,4 @@
  * reducer, `getEventSubjects`, the order of events or the shape of a row, so that the rows are rebuilt from the log when
  * the app next opens. It's in its own file so that reading rows doesn't load the reducers.
  */
-export const projectionVersion = 27;
+export const projectionVersion = 28;

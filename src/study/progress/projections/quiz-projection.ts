@@ -1,13 +1,7 @@
 /** The rows for quizzes and exams. */
 import { ITEMS_PER_QUIZ, canStillPassQuiz } from '#study/assessment/quiz-size.ts';
 import { toCaseAttemptAnswer } from '#study/progress/course/case-attempts.ts';
-import {
-  EXAM_TOPIC,
-  MIXED_TOPIC,
-  emptyQuizHistory,
-  getConceptTopic,
-  isConceptTopic,
-} from '#study/progress/course/quiz-history.ts';
+import { MIXED_TOPIC, emptyQuizHistory, isConceptTopic } from '#study/progress/course/quiz-history.ts';
 import type { EventOf } from '#study/progress/log/event.ts';
 import { toStudyDay, type Instant } from '#study/scheduling/study-day.ts';
 import { createAttemptRow, withAnswer, withFinish, withStart } from './attempt-reducers.ts';
@@ -18,8 +12,6 @@ import type { QuizHistoryRow, QuizResult } from './rows.ts';
 const MAX_MIXED_RESULTS = 20;
 /** An attempt that lapses or is left for a new one is never finished, so its answers need a cap. */
 const MAX_OPEN_ANSWERS = 200;
-/** Only a concept's latest answers in an exam matter. */
-const MAX_EXAM_ANSWERS = 200;
 
 export const quizProjection: Projection<'quiz'> = {
   initial: createAttemptRow,
@@ -43,7 +35,7 @@ export const quizHistoryProjection: Projection<'quizHistory'> = {
       ...row,
       started: [...row.started.filter((entry) => entry.topic !== topic), { topic, attempt }],
     }),
-    quizAnswered: (row, event) => withExamAnswer(withOpenAnswer(row, event), event),
+    quizAnswered: withOpenAnswer,
     caseAnswered: (row, event) => withOpenAnswer(row, { ...event, item: event.case }),
     quizFinished: (row, finish) => {
       const { topic, attempt, right, of, passed, missedConcepts, isEarly } = finish;
@@ -71,14 +63,6 @@ function withOpenAnswer(row: QuizHistoryRow, event: OpenAnswer): QuizHistoryRow 
   const missedConcepts = event.keyConcept === undefined ? [] : [event.keyConcept];
   const day = toStudyDay(event);
   return withResult(updatedRow, { topic, attempt, ...score, missedConcepts, day, isUnfinished: true });
-}
-
-function withExamAnswer(row: QuizHistoryRow, event: EventOf<'quizAnswered'>): QuizHistoryRow {
-  const { topic, attempt, keyConcept, isRight } = event;
-  if (topic !== EXAM_TOPIC || keyConcept === undefined) return row;
-  const earlierQuizzes = row.results.filter((result) => result.topic === getConceptTopic(keyConcept)).length;
-  const answer = { attempt, keyConcept, isRight, day: toStudyDay(event), earlierQuizzes };
-  return { ...row, examAnswers: [...(row.examAnswers ?? []), answer].slice(-MAX_EXAM_ANSWERS) };
 }
 
 /** Adds a result, in place of the attempt's unfinished one. */

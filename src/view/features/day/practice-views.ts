@@ -122,8 +122,5 @@ const buildRing = (length: number): ProgressRingProps => ({
   centre: { count: '?', unit: `of ${length}` },
 });
 
-function describeQuizReason({ result, retake }: QuizPart): string {
-  if (!result) return `Take its quiz: ${ITEMS_PER_QUIZ} questions`;
-  if (!retake) return `Retake its quiz: ${result.right} of ${result.of} last time`;
-  return retake.cause === 'exam' ? 'Quiz due again: missed in the exam' : 'Quiz due again: it’s been a while';
-}
+const describeQuizReason = ({ result }: QuizPart): string =>
+  result ? `Retake its quiz: ${formatScore(result)} last time` : `Take its quiz: ${ITEMS_PER_QUIZ} questions`;

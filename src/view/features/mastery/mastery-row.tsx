@@ -2,28 +2,20 @@ import type { VNode } from 'preact';
 import { href } from '#device/services/browser/navigation-service.ts';
 import type { CardsPart } from '#study/progress/mastery/cards-part.ts';
 import { type ConceptMastery, type MasteryPart } from '#study/progress/mastery/mastery.ts';
-import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { Icon } from '#view/ui/styles/icon.tsx';
 import styles from './mastery-row.module.css';
-import {
-  formatMasteryStatus,
-  formatPartProgress,
-  formatPartsLeft,
-  formatRetakeCause,
-  partNames,
-} from './mastery-text.ts';
+import { formatMasteryStatus, formatPartProgress, formatPartsLeft, partNames } from './mastery-text.ts';
 import { PartIcons } from './part-icons.tsx';
 
 interface MasteryRowProps {
   readonly mastery: ConceptMastery;
-  readonly today: StudyDay;
 }
 
 /**
  * A link to a concept's page that shows its parts, and says what's missing. It takes its hue and its horizontal
  * padding from its container.
  */
-export function MasteryRow({ mastery, today }: MasteryRowProps): VNode {
+export function MasteryRow({ mastery }: MasteryRowProps): VNode {
   const { concept, status } = mastery;
   return (
     <a class={styles.row} href={href(`/concepts/${concept.id}/`)} data-status={status}>
@@ -31,11 +23,10 @@ export function MasteryRow({ mastery, today }: MasteryRowProps): VNode {
         <b>{concept.name} </b>
         {status !== 'started' && (
           <small class={styles.status}>
-            {status !== 'notStarted' && <Icon name={status === 'mastered' ? 'check' : 'dueAgain'} />}
+            {status !== 'notStarted' && <Icon name={mastery.needsRefresh ? 'dueAgain' : 'check'} />}
             {formatMasteryStatus(mastery)}{' '}
           </small>
         )}
-        {status === 'dueAgain' && <small>{formatRetakeCause(mastery, today)} </small>}
         {status !== 'notStarted' && <OpenParts mastery={mastery} />}
       </span>
       {status !== 'notStarted' && <PartIcons mastery={mastery} />}
@@ -44,7 +35,7 @@ export function MasteryRow({ mastery, today }: MasteryRowProps): VNode {
 }
 
 /** The icons already show which parts are open, so the text only lists them if there are few. */
-function OpenParts({ mastery }: Pick<MasteryRowProps, 'mastery'>): VNode | null {
+function OpenParts({ mastery }: MasteryRowProps): VNode | null {
   const parts = mastery.parts.filter(({ isDone }) => !isDone);
   const [firstPart] = parts;
   if (!firstPart) return null;

@@ -3,7 +3,6 @@ import { capitalise } from '#base/capitalise.ts';
 import { formatList } from '#base/format-list.ts';
 import { formatCount } from '#base/plural.ts';
 import { type ConceptMastery, type MasteryPart, findPart } from '#study/progress/mastery/mastery.ts';
-import type { StudyDay } from '#study/scheduling/study-day.ts';
 
 export const partNames: Readonly<Record<MasteryPart['kind'], string>> = {
   lesson: 'Lesson',
@@ -12,15 +11,15 @@ export const partNames: Readonly<Record<MasteryPart['kind'], string>> = {
   puzzle: 'Puzzle',
 };
 
-/** For example, "Mastered", "Quiz due again" or "Quiz and puzzle left". */
+/** For example, "Mastered", "Needs a refresh" or "Quiz and puzzle left". */
 export function formatMasteryStatus(mastery: ConceptMastery): string {
   if (mastery.status === 'notStarted') {
     if (findPart(mastery, 'puzzle')?.isDone) return 'Puzzle solved';
     // A check or a puzzle may have added some of its cards to the reviews.
     return mastery.parts.some(({ isStarted }) => isStarted) ? 'Lesson not started' : 'Not started';
   }
-  if (mastery.status === 'mastered') return 'Mastered';
-  return mastery.status === 'dueAgain' ? 'Quiz due again' : formatPartsLeft(mastery);
+  if (mastery.status === 'mastered') return mastery.needsRefresh ? 'Needs a refresh' : 'Mastered';
+  return formatPartsLeft(mastery);
 }
 
 /** For example, "Cards, quiz and puzzle left". It's empty if every part is done. */
@@ -35,20 +34,9 @@ export function formatPartProgress(part: MasteryPart): string {
     const sections = formatCount(part.sectionCount, 'section');
     return part.isDone ? `${sections} done` : `${part.sectionCount - part.sectionsLeft.length} of ${sections}`;
   }
-  if (part.kind === 'cards') return `you remember ${part.rememberedCount} of ${part.cardCount}`;
+  if (part.kind === 'cards') return `${part.learnedCount} learned`;
   if (part.kind === 'puzzle') return part.isDone ? 'solved' : 'not solved yet';
   if (!part.result) return 'not taken yet';
   const score = `${part.result.right} of ${part.result.of}`;
   return part.isDone ? `passed, ${score}` : `${score} ${part.todaysResult ? 'today' : 'last time'}`;
-}
-
-/** Says why the quiz is due again. It's empty if it isn't. */
-export function formatRetakeCause(mastery: ConceptMastery, today: StudyDay): string {
-  const retake = findPart(mastery, 'quiz')?.retake;
-  if (!retake?.isDue) return '';
-  if (retake.cause === 'exam') return 'Missed in the exam';
-  // A wrong clock can put the pass in the future.
-  return retake.evidenceDay < today
-    ? `Last tested ${formatCount(today - retake.evidenceDay, 'day')} ago`
-    : 'Last tested a while ago';
 }

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { type ConceptMastery, type MasteryPart, isQuizDueAgain } from '#study/progress/mastery/mastery.ts';
+import type { ConceptMastery, MasteryPart } from '#study/progress/mastery/mastery.ts';
 import { Icon, type IconName } from '#view/ui/styles/icon.tsx';
 import styles from './part-icons.module.css';
 
@@ -10,10 +10,10 @@ export const partIconNames: Readonly<Record<MasteryPart['kind'], IconName>> = {
   puzzle: 'puzzle',
 };
 
-/** Filled if the part is done, and dashed if it isn't. A quiz that's due again gets a round arrow. */
+/** Filled if the part is done, and dashed if it isn't. */
 export const PartIcon = ({ part }: { readonly part: MasteryPart }): VNode => (
   <span class={styles.icon} data-part={part.kind} data-done={part.isDone || undefined}>
-    <Icon name={isQuizDueAgain(part) ? 'dueAgain' : partIconNames[part.kind]} />
+    <Icon name={partIconNames[part.kind]} />
   </span>
 );
 

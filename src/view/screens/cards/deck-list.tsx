@@ -151,7 +151,7 @@ function ConceptNote({ mastery, todayCount }: ConceptNoteProps): VNode {
     <span class={styles.standing}>
       {cards && (
         <span class={styles.remembered}>
-          {cards.rememberedCount} of {cards.cardCount} remembered<span class="hidden-text">, </span>
+          {cards.learnedCount} learned<span class="hidden-text">, </span>
         </span>
       )}
       {mastery && formatMasteryStatus(mastery)}

@@ -2,7 +2,7 @@
 import type { DeckCard } from '#content/compiled.ts';
 import { getMajorRevision } from '#content/revision.ts';
 import type { Collection } from '#study/planner/collection.ts';
-import { type CardRecall, getCardRecall } from '#study/progress/mastery/cards-part.ts';
+import { isCardLearned } from '#study/progress/mastery/cards-part.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import type { CardHistory } from '#study/scheduling/card-history.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
@@ -49,21 +49,10 @@ export function formatConceptCardStatus(
   }
 }
 
-const reasonsNotCounted: Readonly<Record<Exclude<CardRecall, 'remembered'>, string>> = {
-  new: 'not seen yet',
-  seenOnce: 'needs a recall on a later day',
-  missed: 'missed last time',
-  faded: 'too long since you recalled it',
-};
-
-/** Says why a key concept's card doesn't count and when it's due. Any other card gets its usual status. */
-export function describeCardRecall({ card, row, status }: CardWithStatus, collection: Collection): string {
-  const recall = getCardRecall(card, row, collection.today);
-  if (recall === 'remembered' || status.kind === 'suspended') {
-    return formatConceptCardStatus({ status, row }, collection);
-  }
-  const reason = reasonsNotCounted[recall];
-  return row && recall !== 'new' ? `${reason} · ${describeDueStatus(collection, row)}` : reason;
+/** Says when a key concept's card can next be learned. Any other card gets its usual status. */
+export function describeCardRecall({ row, status }: CardWithStatus, collection: Collection): string {
+  if (isCardLearned(row) || status.kind === 'suspended') return formatConceptCardStatus({ status, row }, collection);
+  return row && status.kind !== 'new' ? describeDueStatus(collection, row) : 'not seen yet';
 }
 
 /** Returns a summary such as "2 new, 1 started, 1 suspended". */

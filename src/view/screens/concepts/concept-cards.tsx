@@ -3,7 +3,7 @@ import { capitalise } from '#base/capitalise.ts';
 import { groupBy } from '#base/group-by.ts';
 import { formatCount } from '#base/plural.ts';
 import type { Concept } from '#content/reference/concept.ts';
-import { type CardsPart, getCardRecall } from '#study/progress/mastery/cards-part.ts';
+import { type CardsPart, isCardLearned } from '#study/progress/mastery/cards-part.ts';
 import { findPart } from '#study/progress/mastery/mastery.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
@@ -60,18 +60,18 @@ export function ConceptCards({ concept, model }: { readonly concept: Concept; re
 /** A key concept's cards, starting with the ones that don't count towards mastering it. */
 function CountedCards({ concept, state, part }: CardsProps & { readonly part: CardsPart }): VNode {
   const { collection } = state;
-  const cardsByHeading = groupBy(state.cards, ({ card, row }) => {
+  const cardsByHeading = groupBy(state.cards, ({ row }) => {
     if (row?.isSuspended) return 'Suspended';
-    return getCardRecall(card, row, collection.today) === 'remembered' ? 'Remembered' : 'Not counted yet';
+    return isCardLearned(row) ? 'Learned' : 'Not learned yet';
   });
   return (
     <>
       <h3>{capitalise(formatPartProgress(part))}</h3>
       <p class="quiet">
-        You need {part.neededCount}. A card counts once you recall it on a later day than you first saw it, until you
-        miss it or leave it too long. Cramming doesn’t count.
+        You need {part.neededCount}. A card is learned once you remember it on a later day than you first saw it.
+        Cramming doesn’t count.
       </p>
-      {(['Not counted yet', 'Remembered', 'Suspended'] as const).flatMap((heading) => {
+      {(['Not learned yet', 'Learned', 'Suspended'] as const).flatMap((heading) => {
         const cards = cardsByHeading.get(heading);
         if (!cards) return [];
         return [

@@ -5,17 +5,10 @@ import type { Collection } from '#study/planner/collection.ts';
 import { getConceptTopic } from '#study/progress/course/quiz-history.ts';
 import type { QuizStatus } from '#study/progress/course/quiz-status.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
-import { type ConceptMastery, type MasteryPart, findPart, isQuizDueAgain } from '#study/progress/mastery/mastery.ts';
-import type { StudyDay } from '#study/scheduling/study-day.ts';
+import { type ConceptMastery, type MasteryPart, findPart } from '#study/progress/mastery/mastery.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';
-import { formatDate } from '#view/features/formatting/format-date.ts';
-import {
-  formatMasteryStatus,
-  formatPartProgress,
-  formatRetakeCause,
-  partNames,
-} from '#view/features/mastery/mastery-text.ts';
+import { formatMasteryStatus, formatPartProgress, partNames } from '#view/features/mastery/mastery-text.ts';
 import { getPartAction } from '#view/features/mastery/part-action.ts';
 import { PartIcon } from '#view/features/mastery/part-icons.tsx';
 import { getQuizPath } from '#view/features/modules/quiz-paths.ts';
@@ -30,13 +23,13 @@ interface MasteryPanelProps {
 }
 
 /** A key concept's status, and a link for each of its parts that says how far it has got and what it still needs. */
-export function MasteryPanel({ mastery, collection: { studyRows, today }, onOpenLesson }: MasteryPanelProps): VNode {
+export function MasteryPanel({ mastery, collection: { studyRows }, onOpenLesson }: MasteryPanelProps): VNode {
   const quizStatus = useQuizStatuses()(getConceptTopic(mastery.concept.id));
   return (
     <section class={styles.panel}>
       <div class={styles.status}>
         <h2>{formatMasteryStatus(mastery)}</h2>
-        <p>{describeStatus(mastery, today)}</p>
+        <p>{describeStatus(mastery)}</p>
       </div>
       <ul class={styles.parts} aria-label="Parts">
         {mastery.parts.map((part) => (
@@ -44,7 +37,7 @@ export function MasteryPanel({ mastery, collection: { studyRows, today }, onOpen
             <a href={getPartHref(mastery, part, studyRows)} onClick={part.kind === 'lesson' ? onOpenLesson : undefined}>
               <PartIcon part={part} />
               <b>{partNames[part.kind]}</b>
-              <span class="hidden-text">{part.isDone && !isQuizDueAgain(part) ? ', done:' : ', to do:'}</span>
+              <span class="hidden-text">{part.isDone ? ', done:' : ', to do:'}</span>
               {[capitalise(formatPartProgress(part)), describeNeed(part, quizStatus)].filter(Boolean).map((line) => (
                 <small key={line}>
                   {WORD_SEPARATOR}
@@ -65,20 +58,18 @@ export const MasteryPanelPlaceholder = (): VNode => <div class={styles.panel} />
 /** The columns are narrow, and a count such as "17 of 20" is hard to read across two lines. */
 const keepCountsTogether = (text: string): string => text.replace(/(\d) of (\d)/, '$1\u00a0of\u00a0$2');
 
-function describeStatus(mastery: ConceptMastery, today: StudyDay): string {
-  if (mastery.status === 'dueAgain') return formatRetakeCause(mastery, today);
+function describeStatus(mastery: ConceptMastery): string {
   if (mastery.status === 'notStarted') return 'Do each part to master it';
   if (mastery.status === 'started') {
     const cards = findPart(mastery, 'cards');
     if (!cards?.isStarted || cards.isDone) return '';
     // Without a reason, "0 of 37" looks wrong to someone who has just recalled some, and unseen cards look forgotten.
-    if (cards.rememberedCount === 0) return 'A card counts once you recall it on a later day';
+    if (cards.learnedCount === 0) return 'A card counts once you recall it on a later day';
     return cards.seenCount < cards.cardCount
       ? `You haven’t seen ${cards.cardCount - cards.seenCount} of its cards yet`
       : '';
   }
-  const retake = findPart(mastery, 'quiz')?.retake;
-  return retake ? `Quiz due again on ${formatDate(retake.dueDay, today)}` : '';
+  return '';
 }
 
 /** Says what an open part needs, unless its progress already does, as in "2 of 4 sections". */
@@ -86,7 +77,6 @@ function describeNeed(part: MasteryPart, quizStatus: QuizStatus | undefined): st
   if (part.kind === 'cards') return part.isDone ? '' : `${part.neededCount} needed`;
   if (part.kind !== 'quiz') return '';
   if (quizStatus?.kind === 'open') return formatUnfinishedStatus(quizStatus);
-  if (isQuizDueAgain(part)) return 'Pass it again';
   if (part.isDone) return '';
   return part.todaysResult ? 'Retake another day' : `${MIN_CORRECT_TO_PASS_QUIZ} of ${ITEMS_PER_QUIZ} to pass`;
 }

@@ -85,7 +85,7 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
         )}
       </div>
       <div class={`stack loose ${styles.whole}`}>
-        <MasteryLegend kinds={listPartKinds(state.masteries)} isOpen hasExam={countExamItems(keyConcepts) > 0} />
+        <MasteryLegend kinds={listPartKinds(state.masteries)} isOpen />
         <ModuleCards index={index} standing={state} progress={state} />
         {!state.collection && <p class="quiet">{CARDS_MISSING_NOTE}</p>}
         <AttemptHistory state={state} modules={modules} examResult={examResult} />

@@ -14,7 +14,5 @@ export function describeProgress(
   const course = standing.isCoursePassed ? `${COURSE_FINISHED_TITLE}.` : sectionsDone;
   if (keyConcepts.length === 0) return [course, workLeft];
   const title = `${countConcepts(masteries, 'mastered')} of ${formatCount(keyConcepts.length, 'concept')} mastered`;
-  // This explains a count that has dropped, as it does after a break.
-  const dueCount = countConcepts(masteries, 'dueAgain');
-  return [title, dueCount > 0 ? `${formatCount(dueCount, 'quiz is', 'quizzes are')} due again.` : course];
+  return [title, course];
 }

@@ -1,8 +1,7 @@
 import type { VNode } from 'preact';
 import { ITEMS_PER_QUIZ, MIN_CORRECT_TO_PASS_QUIZ } from '#study/assessment/quiz-size.ts';
-import { REMEMBERED_SHARE } from '#study/progress/mastery/cards-part.ts';
+import { LEARNED_SHARE } from '#study/progress/mastery/cards-part.ts';
 import type { ConceptMastery, MasteryPart } from '#study/progress/mastery/mastery.ts';
-import { DAYS_UNTIL_RETAKE } from '#study/progress/mastery/quiz-part.ts';
 import { partNames } from '#view/features/mastery/mastery-text.ts';
 import { partIconNames } from '#view/features/mastery/part-icons.tsx';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
@@ -13,7 +12,7 @@ type PartKind = MasteryPart['kind'];
 
 const requirements: Readonly<Record<PartKind, string>> = {
   lesson: 'Read its sections.',
-  cards: `Remember ${REMEMBERED_SHARE.count} in ${REMEMBERED_SHARE.outOf}.`,
+  cards: `Learn ${LEARNED_SHARE.count} in ${LEARNED_SHARE.outOf}.`,
   quiz: `Get ${MIN_CORRECT_TO_PASS_QUIZ} of ${ITEMS_PER_QUIZ} to pass.`,
   puzzle: 'Solve one.',
 };
@@ -26,11 +25,10 @@ export const listPartKinds = (masteries: readonly ConceptMastery[]): readonly Pa
 interface MasteryLegendProps {
   readonly kinds: readonly PartKind[];
   readonly isOpen: boolean;
-  readonly hasExam: boolean;
 }
 
 /** Explains the icons in the concepts' rows, and what each part requires. */
-export function MasteryLegend({ kinds, isOpen, hasExam }: MasteryLegendProps): VNode | null {
+export function MasteryLegend({ kinds, isOpen }: MasteryLegendProps): VNode | null {
   if (kinds.length === 0) return null;
   const title = `Mastering a concept takes ${kinds.length === allKinds.length ? 'all four parts' : 'every part'}`;
   return (
@@ -47,11 +45,6 @@ export function MasteryLegend({ kinds, isOpen, hasExam }: MasteryLegendProps): V
             </li>
           ))}
         </ul>
-        <p class="quiet" data-print="no">
-          A part reopens if you forget cards{kinds.includes('quiz') && ' or fail a quiz'}.
-          {kinds.includes('quiz') &&
-            ` A pass lasts ${DAYS_UNTIL_RETAKE} days${hasExam ? ', or until a miss in the exam' : ''}.`}
-        </p>
       </Disclosure>
     </div>
   );

@@ -53,7 +53,7 @@ export function ModuleCards({
                   return (
                     <li key={id}>
                       {progress && mastery ? (
-                        <MasteryRow mastery={mastery} today={progress.today} />
+                        <MasteryRow mastery={mastery} />
                       ) : (
                         <a class={styles.name} href={href(`/concepts/${id}/`)}>
                           {name}

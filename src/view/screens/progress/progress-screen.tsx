@@ -17,7 +17,6 @@ import { PaceNotice } from '#view/features/day/pace-notice.tsx';
 import { WeakestIdeas } from '#view/features/weak-ideas/weakest-ideas.tsx';
 import { emptyStanding } from '#study/progress/course/standing.ts';
 import { type MasteryPart, countConcepts } from '#study/progress/mastery/mastery.ts';
-import { countExamItems } from '#study/assessment/quiz-size.ts';
 import { CaseResultsRow } from '#view/features/cases/case-results-row.tsx';
 import { CourseRing } from './course-ring.tsx';
 import { ExamCard } from './exam-card.tsx';
@@ -151,7 +150,6 @@ function CourseProgress({ index, partKinds, state }: ProgressData & { readonly s
         <MasteryLegend
           kinds={state ? listPartKinds(masteries) : partKinds}
           isOpen={countConcepts(masteries, 'notStarted') === masteries.length}
-          hasExam={countExamItems(index.keyConcepts) > 0}
         />
       )}
       <section>

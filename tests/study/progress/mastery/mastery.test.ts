@@ -1,14 +1,13 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { buildFilteredReview } from '#study/planner/filtered-review.ts';
+import { pickCardsForConcept } from '#study/planner/picked-review.ts';
 import { buildReview } from '#study/planner/review.ts';
-import { getCardRecall } from '#study/progress/mastery/cards-part.ts';
+import { isCardLearned } from '#study/progress/mastery/cards-part.ts';
 import { computeMastery, findNextPart, findPart } from '#study/progress/mastery/mastery.ts';
 import { formatMasteryStatus } from '#view/features/mastery/mastery-text.ts';
-import { recallProbability } from '#study/scheduling/forgetting-curve.ts';
-import { buildOpenQuiz } from '#tests/support/quiz-events.ts';
 import { deck, learner, resetLearner } from '#tests/support/planned-day.ts';
 import { listPractice } from '#study/planner/practice-queue.ts';
-import type { EventBody } from '#study/progress/log/event.ts';
+import type { Grade } from '#study/scheduling/memory.ts';
 
 const concept = deck.masteryGoals.find(({ id }) => id === 'latency')!;
 const cards = deck.cards.filter(({ keyConcept, isDeeper }) => keyConcept === concept.id && !isDeeper);
@@ -59,42 +58,32 @@ test.each([
 });
 
 describe('the cards', () => {
-  test('a card counts from a later day’s recall, until it’s missed or fades', async () => {
-    const card = cards[0]!;
-    const recalls: string[] = [];
-    for (const [days, grade] of [
-      [0, undefined],
-      [0, 'good'],
-      [0, 'good'],
-      [1, 'good'],
-      [3, 'again'],
-      [0, 'good'],
-      [1, 'good'],
-      [365, undefined],
-    ] as const) {
-      learner.wait(days);
-      if (grade) await learner.grade(card.id, 'review', grade);
-      recalls.push(getCardRecall(card, (await learner.day()).collection!.rows.get(card.id), learner.today()));
+  test.each([
+    ['on its first day', 'good good', false],
+    ['first on a later day', 'again | hard', true],
+    ['only on a retry', 'good | again good', false],
+    ['before some misses', 'good | good again | again', true],
+  ])('a card that’s right %s (%s) is learned: %s', async (_when, grades, isLearned) => {
+    const { id } = cards[0]!;
+    for (const grade of grades.split(' ')) {
+      if (grade === '|') learner.wait(1);
+      else await learner.grade(id, 'review', grade as Grade);
     }
-    expect(recalls).toEqual(['new', 'seenOnce', 'seenOnce', 'remembered', 'missed', 'missed', 'remembered', 'faded']);
+    expect(isCardLearned((await learner.day()).collection!.rows.get(id))).toBe(isLearned);
   });
 
-  test('a shaky card that was recalled counts until its review is overdue', async () => {
-    const card = cards[0]!;
-    for (const grade of ['again', 'again', 'again', 'again', 'good'] as const) {
-      await learner.grade(card.id, 'review', grade);
-      learner.wait(1);
-    }
-    const row = (await learner.day()).collection!.rows.get(card.id)!;
-    expect(recallProbability(row.memory!, row.dueDay! - row.lastDay!)).toBeLessThan(0.75);
-    expect([0, 1].map((days) => getCardRecall(card, row, row.dueDay! + days))).toEqual(['remembered', 'faded']);
+  test('a reset takes a learned card back', async () => {
+    await masterConcept();
+    for (const { id } of cards) await learner.log({ kind: 'cardReset', card: id });
+    await recall();
+    expect(await readCardsPart()).toMatchObject({ isDone: false, learnedCount: 0 });
   });
 
   test('three quarters of the unsuspended ones complete the part', async () => {
     await recall();
     learner.wait(1);
     await recall(cards.slice(0, neededCount - 1));
-    expect(await readCardsPart()).toMatchObject({ isDone: false, rememberedCount: neededCount - 1, neededCount });
+    expect(await readCardsPart()).toMatchObject({ isDone: false, learnedCount: neededCount - 1, neededCount });
     for (const { id } of cards.slice(neededCount)) await learner.log({ kind: 'cardSuspended', card: id });
     expect(await readCardsPart()).toMatchObject({ isDone: true, cardCount: neededCount });
   });
@@ -123,77 +112,46 @@ test('a concept isn’t started by its cards or its puzzle, and a perfect exam d
   expect([(await readMastery()).status, await readDoneParts()]).toEqual(['started', ['puzzle']]);
 });
 
-describe('a retake', () => {
+test('a failed quiz comes back the next day, and a passed one leaves the practice for good', async () => {
+  const findQuiz = async () =>
+    listPractice((await learner.day()).collection!).find(({ topic }) => topic === 'quiz-latency');
+  await learner.skip(concept.module);
+  await learner.quiz(concept.id, () => false);
+  expect(findNextPart(await readMastery())?.kind).not.toBe('quiz');
+  learner.wait(1);
+  expect(await findQuiz()).toMatchObject({ dueDay: learner.today() });
+  await learner.quiz(concept.id);
+  for (const days of [1, 1, 40, -400]) {
+    learner.wait(days);
+    expect(await findQuiz()).toBeUndefined();
+    await learner.quiz(concept.id, () => false);
+    await learner.quiz(undefined, () => false);
+  }
+});
+
+describe('a mastered concept needs a refresh', () => {
   beforeEach(masterConcept);
+  const pickCards = async () => pickCardsForConcept((await learner.day()).collection!, concept.id);
+  const half = cards.slice(0, Math.ceil(cards.length / 2));
 
-  test('is due 30 days after a pass, until the quiz is taken again', async () => {
-    learner.wait(29);
-    await recall();
-    expect((await readMastery()).status).toBe('mastered');
+  test('once half of its cards are over two weeks overdue, until they’re reviewed', async () => {
+    const { rows } = (await learner.day()).collection!;
+    const dueDays = cards.map(({ id }) => rows.get(id)!.dueDay!).toSorted((a, b) => a - b);
+    learner.wait(dueDays[half.length - 1]! + 14 - learner.today());
+    expect([(await readMastery()).needsRefresh, await pickCards()]).toEqual([false, []]);
     learner.wait(1);
-    expect(await readMastery()).toMatchObject({ status: 'dueAgain' });
-    expect(findNextPart(await readMastery())).toMatchObject({ kind: 'quiz', isDone: true, retake: { cause: 'age' } });
-    await learner.quiz(concept.id);
-    expect((await readMastery()).status).toBe('mastered');
+    expect(await readMastery()).toMatchObject({ status: 'mastered', needsRefresh: true });
+    for (const id of await pickCards()) await learner.grade(id, 'review', 'good');
+    expect((await readMastery()).needsRefresh).toBe(false);
   });
 
-  const readRetake = async () => findPart(await readMastery(), 'quiz')?.retake;
-
-  test('shows at once after a miss in a later exam, and joins Today on the next day', async () => {
-    learner.wait(2);
-    await learner.quiz(undefined, () => false);
-    expect((await readMastery()).status).toBe('dueAgain');
-    const findDueDay = async () =>
-      listPractice((await learner.day()).collection!).find(({ topic }) => topic === 'quiz-latency')!.dueDay;
-    expect(await findDueDay()).toBeGreaterThan(learner.today());
-    learner.wait(1);
-    expect(await findDueDay()).toBe(learner.today());
-    await learner.quiz(concept.id);
-    expect((await readMastery()).status).toBe('mastered');
-  });
-
-  test('is cancelled, and the pass renewed, by getting both of its questions right in a later exam', async () => {
-    await learner.quiz(undefined, () => false);
-    learner.wait(10);
-    await learner.quiz(undefined);
-    expect(await readRetake()).toMatchObject({ cause: 'age', isDue: false, dueDay: learner.today() + 30 });
-  });
-
-  test('isn’t due for a miss that was given before the pass, or in an exam that’s unfinished', async () => {
-    const exam = { attempt: 'slow-exam', topic: 'exam' };
-    const [, answer] = buildOpenQuiz('exam', 1, 20);
-    const miss = { ...answer, ...exam, keyConcept: concept.id, isRight: false } as EventBody;
-    await learner.log(miss);
-    expect((await readMastery()).status).toBe('mastered');
-    learner.wait(2);
-    await learner.quiz(concept.id);
-    const passDay = learner.today();
-    learner.wait(2);
-    await learner.log({ ...miss, item: 'another', isRight: true } as EventBody);
-    await learner.log({
-      kind: 'quizFinished',
-      ...exam,
-      right: 19,
-      of: 20,
-      passed: false,
-      missedConcepts: [concept.id],
-    });
-    expect(await readRetake()).toMatchObject({ cause: 'age', dueDay: passDay + 30 });
-  });
-
-  test('that’s failed reopens the quiz, which isn’t suggested again that day', async () => {
-    learner.wait(1);
-    await learner.quiz(concept.id, (index) => index < 3);
-    expect(await readDoneParts()).not.toContain('quiz');
-    expect(findNextPart(await readMastery())?.kind).not.toBe('quiz');
-    learner.wait(1);
-    expect(findNextPart(await readMastery())?.kind).toBe('quiz');
-  });
-
-  test('doesn’t wait for a date that a wrong clock put in the future', async () => {
-    learner.wait(400);
-    await learner.quiz(concept.id);
-    learner.wait(-399);
-    expect((await readMastery()).status).toBe('dueAgain');
+  test('while half of its cards are often missed, and its button reviews those', async () => {
+    for (const missedCards of [half, half.slice(1), half.slice(0, 1)]) {
+      expect((await readMastery()).needsRefresh).toBe(false);
+      for (const { id } of missedCards) await learner.grade(id, 'review', 'again');
+      learner.wait(1);
+    }
+    expect(await readMastery()).toMatchObject({ status: 'mastered', needsRefresh: true });
+    expect(await pickCards()).toEqual(half.map(({ id }) => id));
   });
 });

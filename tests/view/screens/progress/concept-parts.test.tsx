@@ -41,15 +41,6 @@ test('a failed quiz has its score, and three open parts are only counted, except
   expect(getRow('raft').textContent).toContain('Cards, quiz and puzzle left');
 });
 
-test('a retake names its cause, and the headline and the legend mention it', async () => {
-  await appendTestEvents(services, ...buildFinishedQuiz('quiz-raft', 5));
-  services.advanceTime({ days: 34 });
-  await renderProgress();
-  expect(getRow('raft').textContent).toBe('Raft Quiz due again Last tested 34 days ago Cards and puzzle left ');
-  screen.getByText('1 quiz is due again.');
-  screen.getByText(/lasts 30 days, or until a miss in the exam/);
-});
-
 test.each([
   ['not taken', 0, [], 'Not taken yet.'],
   ['unfinished', 0, buildOpenQuiz('exam', 3, 20), '3 of 20 answered.'],

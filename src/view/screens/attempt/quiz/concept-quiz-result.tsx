@@ -9,7 +9,6 @@ import { hasLapsed } from '#study/progress/course/list-attempts.ts';
 import { findLatestResult } from '#study/progress/course/quiz-history.ts';
 import { computeMastery, findPart, type ConceptMastery } from '#study/progress/mastery/mastery.ts';
 import { PUZZLE_MINUTES } from '#study/progress/mastery/puzzle-part.ts';
-import { DAYS_UNTIL_RETAKE } from '#study/progress/mastery/quiz-part.ts';
 import { toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
 import { useServices } from '#device/services/services.ts';
 import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
@@ -21,7 +20,6 @@ import {
   StudyAheadButton,
   type NextAction,
 } from '#view/features/day/next-action.tsx';
-import { formatDate } from '#view/features/formatting/format-date.ts';
 import { MasteryRow } from '#view/features/mastery/mastery-row.tsx';
 import { QUIZZES_LINK } from '#view/features/modules/quiz-paths.ts';
 import { OtherResults } from '../attempt-history.tsx';
@@ -40,7 +38,7 @@ interface ConceptQuizResultProps {
   readonly day: DayOverview | null | undefined;
 }
 
-/** A concept's quiz result, with the concept's status and the day on which the quiz is due again. */
+/** A concept's quiz result, with the concept's status. */
 export function ConceptQuizResult({ model, attempt, concept, modules, day }: ConceptQuizResultProps): VNode {
   const today = toStudyDay(useServices().clock.now());
   const collection = day?.collection;
@@ -55,8 +53,8 @@ export function ConceptQuizResult({ model, attempt, concept, modules, day }: Con
   const action = day === undefined ? undefined : chooseAction(day, mastery, section);
   return (
     <>
-      <QuizResult {...{ model, attempt, title }} summary={describeResult(attempt, state, mastery, today)}>
-        <div class={`box ${styles.concept}`}>{mastery && <MasteryRow mastery={mastery} today={today} />}</div>
+      <QuizResult {...{ model, attempt, title }} summary={describeResult(attempt, state, today)}>
+        <div class={`box ${styles.concept}`}>{mastery && <MasteryRow mastery={mastery} />}</div>
       </QuizResult>
       <OtherResults model={model} />
       <StudyFooter secondary={<StopStudyingButton day={day} action={action} />}>
@@ -90,19 +88,14 @@ function findFollowUp(mastery: ConceptMastery | undefined, section: MissedSectio
   return { label: section.isDone ? 'Reread the lesson' : 'Read the lesson', path: section.path };
 }
 
-function describeResult(
-  attempt: DatedAttempt,
-  state: AttemptState,
-  mastery: ConceptMastery | undefined,
-  today: StudyDay,
-): string {
+function describeResult(attempt: DatedAttempt, state: AttemptState, today: StudyDay): string {
   const change = describeChange(attempt, findPreviousAttempt(attempt, state.attempts ?? []), today);
   if (attempt.isOutscored) return change;
   if (hasLapsed(state.quizHistory, attempt, today)) {
     return `You stopped after ${formatCount(attempt.answers.length, 'question')}, when you could no longer get ${MIN_CORRECT_TO_PASS_QUIZ} right.`;
   }
   if (isSuperseded(attempt, state, today)) return `${change} You’ve retaken this quiz since.`.trim();
-  if (attempt.result?.passed) return `${change} ${describeRetakeDay(attempt, mastery, today)}`.trim();
+  if (attempt.result?.passed) return change;
   const retake = attempt.day === today ? ', and you can retake it on your next study day' : '';
   return `${change} You need ${MIN_CORRECT_TO_PASS_QUIZ} right to pass${retake}.`.trim();
 }
@@ -115,10 +108,3 @@ const isSuperseded = (
 ): boolean =>
   quizHistory.results.some(({ attempt, isUnfinished }) => attempt === id && !isUnfinished) &&
   findLatestResult(quizHistory, assessment.topic, today)?.attempt !== id;
-
-function describeRetakeDay(attempt: DatedAttempt, mastery: ConceptMastery | undefined, today: StudyDay): string {
-  // A screen reader reads this out before `mastery` has loaded. Only a later exam can move the day.
-  const dueDay = (mastery && findPart(mastery, 'quiz')?.retake?.dueDay) ?? attempt.day + DAYS_UNTIL_RETAKE;
-  if (dueDay <= today) return 'This quiz is due again now.';
-  return `This quiz is due again in ${formatCount(dueDay - today, 'day')}, on ${formatDate(dueDay, today)}.`;
-}

@@ -1,8 +1,6 @@
 import type { VNode } from 'preact';
-import { formatList } from '#base/format-list.ts';
 import { formatCount } from '#base/plural.ts';
 import type { Collection } from '#study/planner/collection.ts';
-import { computeMastery, findPart } from '#study/progress/mastery/mastery.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { RowList } from '#view/features/page/collapsible-row.tsx';
@@ -19,9 +17,6 @@ interface ExamAdviceProps {
  * unread, because those mistakes don't make an idea weak yet.
  */
 export function ExamAdvice({ collection, section }: ExamAdviceProps): VNode {
-  const dueNames = computeMastery(collection)
-    .filter((mastery) => findPart(mastery, 'quiz')?.retake?.cause === 'exam')
-    .map(({ concept }) => concept.name);
   return (
     <>
       <WeakestIdeas collection={collection} heading="h3" isPrimary={false} />
@@ -31,12 +26,6 @@ export function ExamAdvice({ collection, section }: ExamAdviceProps): VNode {
             Read “{section.title}”, which covers {formatCount(section.missCount, 'mistake')}
           </LinkRow>
         </RowList>
-      )}
-      {dueNames.length > 0 && (
-        <p class="quiet">
-          Quiz due again: {formatList(dueNames)}. Pass {dueNames.length === 1 ? 'it' : 'each'} to confirm that you know
-          the concept.
-        </p>
       )}
     </>
   );
