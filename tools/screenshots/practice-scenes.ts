@@ -211,8 +211,8 @@ export const practiceScenes: readonly ScreenshotScene[] = [
     name: 'review-done-one',
     path: 'review/#1',
     study: noExtraStudy,
-    act: (page) => gradeCardsUntil(page, 'You knew it'),
-    readyText: 'You knew it',
+    act: (page) => gradeCardsUntil(page, 'You remembered it'),
+    readyText: 'You remembered it',
   },
   {
     name: 'review-done-missed',

@@ -70,7 +70,7 @@ test('a learner imports a team’s sheet, reviews it the next day and passes it 
       await expect(currentReviewCard(page)).toContainText(question);
       await gradeCard(page, 'Easy');
     }
-    await expect(page.getByText('You knew all 3')).toBeVisible();
+    await expect(page.getByText('You remembered all 3')).toBeVisible();
   });
 
   await test.step('the corrected sheet changes one card, which keeps its schedule', async () => {

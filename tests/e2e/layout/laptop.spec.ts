@@ -155,7 +155,7 @@ test('Enter goes from Today through the whole review, and undo is only offered o
     await waitForReadingTime(page);
     await page.keyboard.press('Enter');
   }
-  await expect(page.getByRole('heading', { name: /^You knew all/ })).toBeFocused();
+  await expect(page.getByRole('heading', { name: /^You remembered all/ })).toBeFocused();
 });
 
 test('a check can be completed with the keyboard alone, and its confidence buttons are right below the answer', async ({

@@ -338,7 +338,7 @@ async function checkReviewSpeech(url: string): Promise<void> {
   await expect(gradeButton(page, 'Good')).toBeEnabled();
   const isCloze = (await sides.first().innerText()) !== question;
   await expectSpoken(await sides.nth(isCloze ? 0 : 1).innerText());
-  await expectSpoken('Press Space if you knew it, or 0 if you didn’t.');
+  await expectSpoken('Press Space if you remembered it, or 0 if you didn’t.');
 
   await waitForReadingTime(page);
   const counterBefore = await reviewCounter(page).innerText();

@@ -47,7 +47,7 @@ test('a learner with an interview tomorrow crams a module, adds cards and review
     expect(await findHorizontalOverflow(page)).toEqual([]);
     await page.getByRole('link', { name: 'Cram 1 card' }).tap();
     for (const answer of ['Missed it', 'Got it', 'Got it']) await cramCard(page, answer);
-    await expect(page.locator(':focus')).toHaveAccessibleDescription(/^You knew 0 of 1 card on the first try/);
+    await expect(page.locator(':focus')).toHaveAccessibleDescription(/^You remembered 0 of 1 card on the first try/);
     await page.goBack();
     await expect(page.getByLabel('Search cards')).toHaveValue('our checkout backoff');
   });
@@ -86,7 +86,7 @@ test('a learner with an interview tomorrow crams a module, adds cards and review
     await expect(focusedCardSide(page)).toHaveText('Why did <our> checkout go down?');
     await gradeCard(page, 'Good');
     await gradeCard(page, 'Good');
-    await expect(page.getByText('You knew both')).toBeVisible();
+    await expect(page.getByText('You remembered both')).toBeVisible();
   });
 });
 

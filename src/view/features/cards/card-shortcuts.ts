@@ -22,7 +22,7 @@ export function createCardShortcuts({ isShown, isFirst, show, answer }: CardShor
   return {
     ' ': () => {
       show();
-      if (isFirst) announce('Press Space if you knew it, or 0 if you didn’t. Press Z to undo.');
+      if (isFirst) announce('Press Space if you remembered it, or 0 if you didn’t. Press Z to undo.');
     },
   };
 }

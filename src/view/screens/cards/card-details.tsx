@@ -61,7 +61,7 @@ export function CardDetails({ listedCard, collection, deckNames, onApply, onClos
         <CardFace card={getCardWording(card, row)} isShown />
         <p class="quiet">
           {describeListedCard(listedCard, collection)}
-          {status.kind === 'learning' && ` · estimated recall ${Math.round(status.recall * 100)}\u00a0%`}
+          {status.kind === 'learning' && ` · about ${Math.round(status.recall * 100)}\u00a0% chance of remembering`}
         </p>
         {deckNames.map((name) => (
           <p key={name} class="quiet">

@@ -144,8 +144,8 @@ function CramResult({ round, model, backTo }: CramResultProps) {
   const knownText = `${size - missedIndexes.length} of ${formatCount(size, 'card')}`;
   // A round with a fixed list of cards may be repeating an earlier round's misses, so we can't say "on the first try".
   const scoreText = round.followsFilter
-    ? `You knew ${knownText} on the first try`
-    : `In this round, you knew ${knownText} straight away`;
+    ? `You remembered ${knownText} on the first try`
+    : `In this round, you remembered ${knownText} straight away`;
   const headingRef = useFocus<HTMLHeadingElement>();
   const nodes = Array.from({ length: Math.min(size, MAX_RING_NODES) }, (_, index) => ({
     isLit: !missedIndexes.includes(index),

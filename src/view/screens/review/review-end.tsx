@@ -274,10 +274,10 @@ function ReminderOffer({ settings }: { readonly settings: Settings }) {
   );
 }
 
-/** Says how many cards the learner knew, given the first grade of each. */
+/** Says how many cards the learner remembered, given the first grade of each. */
 export function describeReviewScore(grades: readonly Grade[]): string {
   const knownCount = grades.filter((grade) => grade !== 'again').length;
   if (knownCount === 0) return `You practised ${formatCount(grades.length, 'card')}`;
-  if (knownCount < grades.length) return `You knew ${knownCount} of ${grades.length}`;
-  return ['You knew it', 'You knew both'][knownCount - 1] ?? `You knew all ${knownCount}`;
+  if (knownCount < grades.length) return `You remembered ${knownCount} of ${grades.length}`;
+  return ['You remembered it', 'You remembered both'][knownCount - 1] ?? `You remembered all ${knownCount}`;
 }

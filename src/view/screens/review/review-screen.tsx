@@ -111,7 +111,8 @@ function ReviewView({ data: { modules } }: { readonly data: TrackIndex }) {
       <StorageNotice error={error} onRetry={() => void model.retry()} />
       {!review && !error && (
         <p class="read">
-          Answer each card in your head, then rate how well you knew it. Your rating decides when the card comes back.
+          Answer each card in your head, then rate how well you remembered it. Your rating decides when the card comes
+          back.
         </p>
       )}
       {notice && notice.undo === undos.at(-1) && (

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { describeReviewScore } from '#view/screens/review/review-end.tsx';
 
 test('the score says how many cards the learner knew', () => {
-  expect(describeReviewScore(['good', 'hard', 'again'])).toBe('You knew 2 of 3');
+  expect(describeReviewScore(['good', 'hard', 'again'])).toBe('You remembered 2 of 3');
   expect([1, 2, 200].map((count) => describeReviewScore(Array(count).fill('good')))).toEqual([
-    'You knew it',
-    'You knew both',
-    'You knew all 200',
+    'You remembered it',
+    'You remembered both',
+    'You remembered all 200',
   ]);
   expect(describeReviewScore(['again'])).toBe('You practised 1 card');
 });

@@ -72,7 +72,7 @@ test('a review ends with the cards that were missed, until Undo takes the miss b
   await reload();
   await grade('Good', 'Again', 'Good');
   await expectList('Crossing 1 missed', courseLine('watch-2'));
-  expect(document.activeElement?.textContent).toBe('You knew 1 of 2');
+  expect(document.activeElement?.textContent).toBe('You remembered 1 of 2');
   expect(document.getElementById(document.activeElement!.getAttribute('aria-describedby')!)?.textContent).toMatch(
     /^The card you missed.*tomorrow/,
   );
@@ -81,7 +81,7 @@ test('a review ends with the cards that were missed, until Undo takes the miss b
   await clickWhenEnabled('Undo');
   await screen.findByText('2 of 2');
   await grade('Good');
-  await screen.findByRole('heading', { name: 'You knew both' });
+  await screen.findByRole('heading', { name: 'You remembered both' });
   await expectList();
 });
 
@@ -202,7 +202,7 @@ test('the ending names a concept that the review has mastered, but only that onc
     });
     await reload();
     await grade('Good');
-    await screen.findByRole('heading', { name: 'You knew it' });
+    await screen.findByRole('heading', { name: 'You remembered it' });
     expect(screen.queryAllByText('You’ve now mastered Crossing. That’s 1 of 2 key concepts.')).toHaveLength(
       expectedCount,
     );

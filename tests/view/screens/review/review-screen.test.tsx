@@ -89,10 +89,10 @@ test.each([
   await revealAndGrade(/^Good/);
   await screen.findByText('3 of 3 · retry 1');
   await revealAndGrade(/^Good/);
-  await screen.findByText('You knew 2 of 3');
+  await screen.findByText('You remembered 2 of 3');
   cleanup();
   await renderReview();
-  await screen.findByText('You knew 2 of 3');
+  await screen.findByText('You remembered 2 of 3');
 });
 
 test.each([
@@ -119,9 +119,9 @@ test.each([
   await openReview('/review/');
   await screen.findByText(counter);
   for (let answer = 0; answer < 3; answer++) await gradeCard(/^Good/);
-  await screen.findByText('You knew 4 of 5');
+  await screen.findByText('You remembered 4 of 5');
   await openReview(lastUrl);
-  await screen.findByText('You knew 4 of 5');
+  await screen.findByText('You remembered 4 of 5');
   await screen.findByText(/Question of watch-1/);
 });
 
@@ -170,7 +170,7 @@ test('"Just five cards" counts to five even if its link is reopened, and doesn�
     if (position === 4) await followLink().then(() => screen.findByText('4 of 5'));
     await revealAndGrade(/^Good/);
   }
-  await screen.findByRole('heading', { name: 'You knew all 5' });
+  await screen.findByRole('heading', { name: 'You remembered all 5' });
   screen.getByText('Done for now');
 });
 
@@ -313,10 +313,10 @@ test('no app update is offered while a card is open or an answer is unsaved', as
   clickButton(/^Good/);
   const retryButton = await screen.findByRole('button', { name: 'Try again' });
   expect(services.countUpdateHolds()).toBe(1);
-  expect(screen.queryByText('You knew it')).toBeNull();
+  expect(screen.queryByText('You remembered it')).toBeNull();
   services.breakStorage(null);
   fireEvent.click(retryButton);
-  expect(await screen.findByText('You knew it')).toBeTruthy();
+  expect(await screen.findByText('You remembered it')).toBeTruthy();
   await waitFor(() => expect(services.countUpdateHolds()).toBe(0));
   expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull();
 });
@@ -327,7 +327,7 @@ test('the end of the review gets the focus, and says how many cards were known a
   await renderReview();
   await findCard();
   await revealAndGrade(/^Easy/);
-  const endHeading = await screen.findByRole('heading', { name: 'You knew it' });
+  const endHeading = await screen.findByRole('heading', { name: 'You remembered it' });
   screen.getByText(/^Your next review is in \d+ (days|weeks)\.$/);
   await waitFor(() => expect(document.activeElement).not.toBe(document.body));
   expect(document.activeElement?.contains(endHeading)).toBe(true);
@@ -557,7 +557,7 @@ test('a card that was missed before the learner left the review doesn’t count 
     await screen.findByText(counter);
     await revealAndGrade(/^Good/);
   }
-  await screen.findByRole('heading', { name: 'You knew 2 of 3' });
+  await screen.findByRole('heading', { name: 'You remembered 2 of 3' });
 });
 
 test('the end of the review has one node per card, lights those known on the first try, and leads to the day’s next step', async () => {
@@ -572,7 +572,7 @@ test('the end of the review has one node per card, lights those known on the fir
     await screen.findByText(counter);
     await revealAndGrade(gradeButton);
   }
-  await screen.findByRole('heading', { name: 'You knew 2 of 3' });
+  await screen.findByRole('heading', { name: 'You remembered 2 of 3' });
   // Every card has a plain circle. A lit node has a second circle on top, which has `data-step`.
   expect(container.querySelectorAll('circle[cx]:not([data-step])')).toHaveLength(3);
   expect(container.querySelectorAll('circle[data-step]')).toHaveLength(2);
