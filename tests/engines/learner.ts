@@ -24,14 +24,14 @@ export async function answerFirstQuestion(screen: ScreenDriver): Promise<void> {
 /** Works through the open section, giving the first answer to each question. */
 export async function readSection(screen: ScreenDriver): Promise<void> {
   await screen.waitFor('img', /^Step 1 of \d+$/);
-  for (let step = 2; !/From memory · 1 of/i.test(await screen.text()); step++) {
+  for (let step = 2; !/Flashcard 1 of/i.test(await screen.text()); step++) {
     await answerStep(screen);
     await screen.tap('button', 'Next');
     await screen.waitFor('img', new RegExp(`^(Step ${step} of |Wrap-up)`));
   }
-  const [, count] = /From memory · 1 of (\d+)/i.exec(await screen.text()) ?? [];
+  const [, count] = /Flashcard 1 of (\d+)/i.exec(await screen.text()) ?? [];
   for (let promptNumber = 1; promptNumber <= Number(count); promptNumber++) {
-    await screen.waitForText(new RegExp(`From memory · ${promptNumber} of `, 'i'));
+    await screen.waitForText(new RegExp(`Flashcard ${promptNumber} of `, 'i'));
     await revealAnswer(screen);
     await screen.tap('button', 'Got it');
   }

@@ -58,11 +58,11 @@ async function answerRecallPrompts(page: Page): Promise<void> {
     if (await endOfLesson.isVisible()) return;
     await showAnswerButton.click();
     await page.waitForTimeout(MIN_READING_MS);
-    const prompt = await page.getByText(/^From memory/).textContent();
+    const prompt = await page.getByText(/^Flashcard \d/).textContent();
     await clickButton(page, 'Got it');
     // Wait for a different prompt, so that the next pass doesn't answer this one again.
     await endOfLesson
-      .or(page.getByText(/^From memory/).filter({ hasNotText: prompt ?? '' }))
+      .or(page.getByText(/^Flashcard \d/).filter({ hasNotText: prompt ?? '' }))
       .first()
       .waitFor();
   }
@@ -201,7 +201,7 @@ export const readingScenes: readonly ScreenshotScene[] = [
     readyText: 'Finish each step first',
   },
   { name: 'reader-table', path: `${articlePath}#errors-and-outcomes`, readyText: 'What an error tells you' },
-  { name: 'reader-recall', path: sectionPath, study: readUpTo(5), readyText: 'From memory' },
+  { name: 'reader-recall', path: sectionPath, study: readUpTo(5), readyText: 'Flashcard 1 of' },
   {
     name: 'reader-recall-shown',
     path: sectionPath,

@@ -103,8 +103,8 @@ async function completeSectionByKeyboard(page: Page, steps: readonly Step[]): Pr
   await expect(focusedStepStart(page)).toBeFocused();
   await page.keyboard.press('ArrowRight');
   await expect(currentReviewCard(page)).toBeVisible();
-  while ((await page.getByText(/^From memory/).count()) > 0) {
-    const progressText = (await page.getByText(/^From memory/).textContent()) ?? '';
+  while ((await page.getByText(/^Flashcard \d/).count()) > 0) {
+    const progressText = (await page.getByText(/^Flashcard \d/).textContent()) ?? '';
     await expect(currentReviewCard(page).and(page.locator(':focus-within'))).toBeVisible();
     await page.keyboard.press('Space');
     await expect(button(page, 'Got it')).toBeVisible();

@@ -56,7 +56,7 @@ test('a section can be completed with the keyboard alone, and its primary button
     await pressEnter('Next');
   }
   for (const [index] of section.recall.entries()) {
-    await expect(page.getByText(`From memory · ${index + 1} of`)).toBeVisible();
+    await expect(page.getByText(`Flashcard ${index + 1} of`)).toBeVisible();
     await pressEnter('Show answer');
     await waitForReadingTime(page);
     await pressEnter('Got it');

@@ -16,9 +16,9 @@ test('a section counts as read, and its last card as graded, even if the learner
 }) => {
   await open(page, 'learn/5.1/two-machines-is-enough/');
   await page.getByRole('button', { name: 'Go to wrap-up' }).click();
-  const cardCount = Number(/of (\d+)$/.exec((await page.getByText(/^From memory/).textContent()) ?? '')?.[1]);
+  const cardCount = Number(/of (\d+)$/.exec((await page.getByText(/^Flashcard \d/).textContent()) ?? '')?.[1]);
   for (let cardNumber = 1; cardNumber <= cardCount; cardNumber++) {
-    await expect(page.getByText(`From memory · ${cardNumber} of ${cardCount}`)).toBeVisible();
+    await expect(page.getByText(`Flashcard ${cardNumber} of ${cardCount}`)).toBeVisible();
     await showAnswer(page);
     await page.getByRole('button', { name: 'Got it' }).evaluate((button: HTMLElement, isLast) => {
       button.click();

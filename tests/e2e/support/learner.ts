@@ -96,11 +96,13 @@ async function answerMainSteps(page: Page): Promise<void> {
   }
 }
 
-/** Answers every recall prompt, which finishes the section. */
+/** Answers every recall prompt, which finishes the section. The last release labels them "From memory". */
 export async function recallAll(page: Page): Promise<void> {
-  const count = Number(/of (\d+)$/.exec((await page.getByText(/^From memory/).textContent()) ?? '')?.[1]);
+  const count = Number(
+    /of (\d+)$/.exec((await page.getByText(/^(Flashcard|From memory ·) \d/).textContent()) ?? '')?.[1],
+  );
   for (let promptNumber = 1; promptNumber <= count; promptNumber++) {
-    await expect(page.getByText(`From memory · ${promptNumber} of ${count}`)).toBeVisible();
+    await expect(page.getByText(new RegExp(`^(Flashcard|From memory ·) ${promptNumber} of ${count}`))).toBeVisible();
     await showAnswer(page);
     await page.getByRole('button', { name: 'Got it' }).click();
   }

@@ -83,7 +83,7 @@ function ClosingQuestions({
   const cards = recallCards.filter(({ id }) => recall.includes(id));
   return (
     <section>
-      <Heading>From memory</Heading>
+      <Heading>Flashcards</Heading>
       <ul class={styles.recall}>
         {cards.map(({ id, prompt }) => (
           <Prose as="li" key={id} text={prompt} blank={renderHiddenBlank} />

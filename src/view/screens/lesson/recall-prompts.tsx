@@ -28,7 +28,7 @@ export function RecallPrompts({ section, model }: { readonly section: Lesson; re
   }, [card]);
   if (!card) return null;
   const cardNumber = model.state.value.recalled.length + 1;
-  const kicker = `From memory · ${cardNumber} of ${model.recallCards.length}`;
+  const kicker = `Flashcard ${cardNumber} of ${model.recallCards.length}`;
   return <RecallPrompt key={card.id} card={card} kicker={kicker} title={section.title} model={model} />;
 }
 

@@ -51,7 +51,7 @@ test('a printed section has all its screens, the steps of each figure, and its s
   await renderScreen(lessonScreen, { module: '9.1', section: 'two-harbours' }, fakeServices());
   await printScreen();
   expect(withinPrintView().getByRole('heading', { level: 1, name: 'Two harbours' })).toBeTruthy();
-  for (const name of ['At the quay', 'On the water', 'From memory', 'Sources']) {
+  for (const name of ['At the quay', 'On the water', 'Flashcards', 'Sources']) {
     expect(withinPrintView().getByRole('heading', { level: 2, name })).toBeTruthy();
   }
   expect(withinPrintView().getByRole('img', { name: /A letter\. .* all 3 steps shown/ })).toBeTruthy();

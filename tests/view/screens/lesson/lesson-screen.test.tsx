@@ -55,7 +55,7 @@ const revealAnswer = () => {
 const openRecallPrompts = async () => {
   await renderLesson();
   clickButton('Finish with 2 flashcards');
-  await screen.findByText('From memory · 1 of 2');
+  await screen.findByText('Flashcard 1 of 2');
 };
 
 test('recall prompts hide their answers at first, and lead to the end of the section', async () => {
@@ -67,7 +67,7 @@ test('recall prompts hide their answers at first, and lead to the end of the sec
   expect(screen.getByRole('group', { name: 'Card' }).textContent).toContain('two');
   await waitFor(() => expect(document.activeElement?.matches('[aria-label=Card] p')).toBe(true));
   clickButton('Got it');
-  expect(screen.getByText('From memory · 2 of 2')).toBeTruthy();
+  expect(screen.getByText('Flashcard 2 of 2')).toBeTruthy();
   await waitFor(() => expect(document.activeElement?.matches('[aria-label=Card] p')).toBe(true));
   revealAnswer();
   clickButton('Missed it');
@@ -86,10 +86,10 @@ test('a double tap on "Show answer" does not grade a recall prompt', async () =>
   services.advanceTime({ ms: 200 });
   clickButton('Got it');
   pressKey(' ');
-  expect(screen.getByText('From memory · 1 of 2')).toBeTruthy();
+  expect(screen.getByText('Flashcard 1 of 2')).toBeTruthy();
   services.advanceTime({ ms: 200 });
   clickButton('Got it');
-  expect(screen.getByText('From memory · 2 of 2')).toBeTruthy();
+  expect(screen.getByText('Flashcard 2 of 2')).toBeTruthy();
 });
 
 test('recall prompts can be answered with the keyboard, and going back from the end doesn’t repeat them', async () => {
@@ -121,10 +121,10 @@ test('after Undo, a recall prompt can be answered again, even the last one', asy
   expect(screen.queryByRole('button', { name: /Undo/ })).toBeNull();
   revealAnswer();
   clickButton('Missed it');
-  expect(screen.getByText('From memory · 2 of 2')).toBeTruthy();
+  expect(screen.getByText('Flashcard 2 of 2')).toBeTruthy();
   await waitForUndoEnabled();
   clickButton('Undo my last answer');
-  expect(screen.getByText('From memory · 1 of 2')).toBeTruthy();
+  expect(screen.getByText('Flashcard 1 of 2')).toBeTruthy();
   for (let prompt = 0; prompt < 2; prompt++) {
     revealAnswer();
     clickButton('Got it');
@@ -132,7 +132,7 @@ test('after Undo, a recall prompt can be answered again, even the last one', asy
   await waitForSectionSaved();
   await waitForUndoEnabled();
   pressKey('u');
-  expect(await screen.findByText('From memory · 2 of 2')).toBeTruthy();
+  expect(await screen.findByText('Flashcard 2 of 2')).toBeTruthy();
   expect(screen.getByRole('button', { name: 'Show answer' })).toBeTruthy();
   revealAnswer();
   clickButton('Missed it');
@@ -205,7 +205,7 @@ test('an optional deeper section ends with its own questions, logs each answer, 
   clickButton('Finish with 2 flashcards');
   // The IDs are the section's two cards. Only their positions are used.
   for (const [index] of ['fog-hides', 'fog-lifts'].entries()) {
-    await screen.findByText(`From memory · ${index + 1} of 2`);
+    await screen.findByText(`Flashcard ${index + 1} of 2`);
     clickButton('Show answer');
     services.advanceTime({ ms: MIN_READING_MS });
     clickButton('Got it');

@@ -98,7 +98,7 @@ test('a position at the first half’s cards stays there, even if a step in the 
   );
   await appendTestEvents(services, { kind: 'sectionReached', ...originalIds, screen: 2, stepIndex: 4 });
   await openInNewHistoryEntry(services);
-  await screen.findByText('From memory · 1 of 2');
+  await screen.findByText('Flashcard 1 of 2');
   expect(services.visitedPaths).toEqual([]);
 });
 
@@ -117,7 +117,7 @@ test('a second half that’s a deeper section keeps the answers, but doesn’t r
     stepIndex: 4,
   });
   await openInNewHistoryEntry(services);
-  await screen.findByText('From memory · 1 of 2');
+  await screen.findByText('Flashcard 1 of 2');
   expect(services.visitedPaths).toEqual([]);
   await finishFixtureSection(services);
   expect(await readLogLines(services)).toContain('first-half:two-harbours false');

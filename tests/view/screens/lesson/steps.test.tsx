@@ -272,7 +272,7 @@ test('the one-page view has every step with its answer and sources, and leads ba
   expect(queryVerdict()).toBeNull();
   await openLesson('#one-page');
   await press('Go to flashcards');
-  await screen.findByText('From memory · 1 of 2');
+  await screen.findByText('Flashcard 1 of 2');
   // Screen 5 is the one with the cards.
   await waitForSavedPosition({ screen: 5 });
   expect(await readAnswers()).toEqual([]);

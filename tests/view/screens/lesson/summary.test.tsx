@@ -60,7 +60,7 @@ test('the cards lead to a single wrap-up, with the summary, optional extras and 
   await appendTestEvents(services, { kind: 'settingChanged', name: 'minutesPerDay', value: 20 });
   await openInNewHistoryEntry(services);
   await press('One', 'Go to step 8', 'Next');
-  await screen.findByText('From memory · 1 of 2');
+  await screen.findByText('Flashcard 1 of 2');
   expect(screen.queryByText(TAKEAWAY)).toBeNull();
   await finishFixtureSection(services);
   await waitFor(async () => expect(document.activeElement).toBe(await findTakeawayHeading()));

@@ -93,7 +93,7 @@ test('the cards resume where they were left, without Undo, and the wrap-up survi
   await gradeCards(services, 'Missed it');
   await press('Show answer');
   await openInNewHistoryEntry(services);
-  await screen.findByText('From memory · 2 of 2');
+  await screen.findByText('Flashcard 2 of 2');
   expect(screen.queryByRole('button', { name: /Undo/ })).toBeNull();
   await press('Got it');
   await waitForSectionSaved();
@@ -113,7 +113,7 @@ test.each([
   await press('Show answer');
   services.advanceTime({ days: 14 });
   await returnToSection();
-  await screen.findByText('From memory · 2 of 2');
+  await screen.findByText('Flashcard 2 of 2');
   await screen.findByRole('button', { name: 'Show answer' });
   expect(screen.queryByRole('button', { name: 'Got it' })).toBeNull();
 });
