@@ -47,7 +47,7 @@ const appPageEntries: readonly SearchEntry[] = [
   createPageEntry('/practise/questions/', 'Quiz and checks', 'Questions on what you’ve read.', 'mixed drill topic'),
   createPageEntry('/concepts/', 'Key concepts', 'The main ideas and the glossary.', 'glossary terms words definitions'),
   createPageEntry('/questions/', 'Questions to ask', 'The table of questions for any design.', 'your system design'),
-  createPageEntry('/questions/cases/', 'Spot the flaw', 'Find what breaks a design.', 'cases practise'),
+  createPageEntry('/questions/cases/', 'Cases', 'Find what breaks a design.', 'spot the flaw practise'),
   createPageEntry(
     '/questions/review/',
     'Design review',

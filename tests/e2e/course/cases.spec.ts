@@ -1,4 +1,4 @@
-/** Spot the flaw: a case's four steps, its place in the day and in the exam, and where its results appear. */
+/** A case's four steps, its place in the day and in the exam, and where its results appear. */
 import type { Locator, Page } from '@playwright/test';
 import { markupToPlainText } from '#content/text/markup.ts';
 import { DAY_MS } from '#study/scheduling/study-day.ts';
@@ -132,7 +132,7 @@ test('a case from Today survives a reload at each step, keeps the learner’s wo
     const formatResult = (rightCount: number): string => `${rightCount} of ${rightCount + 1} right`;
     for (const path of ['you/', 'you/record/', 'questions/']) {
       await open(page, path);
-      await expect(main(page).getByRole('link', { name: /Spot the flaw/ })).toContainText(formatResult(others.length));
+      await expect(main(page).getByRole('link', { name: /^Cases/ })).toContainText(formatResult(others.length));
     }
     const row = page.locator('summary', { hasText: getQuestionText(item) });
     await expect(row).toContainText(formatResult(others.filter(({ question }) => question === item.question).length));
@@ -266,7 +266,7 @@ test('the exam’s cases are the first to load any case code, and get their verd
   }
   expect(await listCaseScripts()).not.toEqual([]);
   await expectFocusOn(page, 'You got 20 of 20');
-  const caseLinks = page.getByRole('row', { name: /^Spot the flaw/ }).getByRole('link');
+  const caseLinks = page.getByRole('row', { name: /^Cases/ }).getByRole('link');
   await expect(caseLinks.first()).toHaveAccessibleName('Question 21: wrong');
   await expect(caseLinks.last()).toHaveAccessibleName('Question 22: correct');
   await caseLinks.first().tap();

@@ -1,7 +1,7 @@
 import { START_FRAGMENT } from '#view/features/modules/quiz-paths.ts';
 
 export const CASES_PATH = '/questions/cases/';
-export const CASES_TITLE = 'Spot the flaw';
+export const CASES_TITLE = 'Cases';
 
 /** Opens the learner's latest answer to a case. */
 export const getCasePath = (caseId: string): string => `${CASES_PATH}#${caseId}`;

@@ -8,7 +8,7 @@ import { findTodaysResult } from '#study/progress/course/quiz-history.ts';
 import { findLastCheckResult } from '#study/progress/course/standing.ts';
 import type { QuizPart } from '#study/progress/mastery/quiz-part.ts';
 import type { ProgressRingProps } from '#view/ui/drawing/progress-ring.tsx';
-import { CASES_PATH, CASES_TITLE } from '#view/features/cases/case-links.ts';
+import { CASES_PATH } from '#view/features/cases/case-links.ts';
 import { getPuzzleLink, getQuizLink } from '#view/features/mastery/practice-links.ts';
 import { EXAM_PATH, START_FRAGMENT } from '#view/features/modules/quiz-paths.ts';
 import { describeRetake } from './retake-notice.ts';
@@ -87,9 +87,9 @@ export const practiceViews: { readonly [Kind in Practice['kind']]: PracticeView<
     describe: ({ isReturn }) => {
       // Naming the case's module or question would give its answer away.
       const note = isReturn ? 'Try a case that you missed' : 'Read a design, and find what breaks it';
-      return { title: CASES_TITLE, note, label: CASES_TITLE, path: `${CASES_PATH}#${START_FRAGMENT}` };
+      return { title: 'Practise with a case', note, label: 'Start the case', path: `${CASES_PATH}#${START_FRAGMENT}` };
     },
-    describeDone: () => ({ note: 'Case answered', path: '/questions/' }),
+    describeDone: () => ({ note: 'Finished', path: CASES_PATH }),
     illustrate: () => ({ ...buildRing(SENTENCES_PER_CASE), centre: { count: '?' } }),
   },
   exam: {

@@ -4,7 +4,6 @@ import { markupToPlainText } from '#content/text/markup.ts';
 import { APPROVAL } from '#study/assessment/cases/case-answer.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
-import { CASES_TITLE } from '#view/features/cases/case-links.ts';
 import { NoteField, updateNoteFields } from '#view/features/notes/note-field.tsx';
 import type { WritingEditor } from '#view/features/writing/use-writing.ts';
 import { Brief, Choice, DesignDisclosure, StepHeading, StepLayout } from './case-parts.tsx';
@@ -23,7 +22,7 @@ export function ExplainStep({ model, attempt, openCase: { item, draft }, note, o
   const { kind, caseBank } = model.state.value.assessment;
   const askedText = sentence !== APPROVAL && caseBank?.questions.find((entry) => entry.id === question)?.text;
   const quotedText = item.sentences.find((entry) => entry.id === sentence)?.text ?? item.requirements;
-  const target = { module: '', title: `${CASES_TITLE}: ${item.title}`, quote: markupToPlainText(quotedText) };
+  const target = { module: '', title: `Case: ${item.title}`, quote: markupToPlainText(quotedText) };
   const type = (text: string): void => updateNoteFields(note, text === '' ? null : target, text);
   const submit = (): void => {
     // The learner may have gone back and picked another sentence since they typed.

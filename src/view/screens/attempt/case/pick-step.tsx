@@ -11,7 +11,6 @@ import { createDigitShortcuts, useShortcuts } from '#view/ui/controls/shortcuts.
 import { bringIntoView } from '#view/ui/layout/bring-into-view.ts';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { useScrollAnchor } from '#view/ui/layout/use-scroll-anchor.ts';
-import { CASES_TITLE } from '#view/features/cases/case-links.ts';
 import { Assumptions, Brief, Choice, StepHeading, StepLayout } from './case-parts.tsx';
 import type { CaseProps } from './case-props.ts';
 import styles from './case.module.css';
@@ -99,11 +98,7 @@ function Introduction({ model, item, id }: IntroductionProps): VNode {
   const hasSeenTwin = findCaseRecord(questionHistory.caseRecords, item.twin.id) !== undefined;
   return (
     <div class="stack" id={id}>
-      {isInExam && (
-        <p class="kicker">
-          {CASES_TITLE}: {item.title}
-        </p>
-      )}
+      {isInExam && <p class="kicker">Case: {item.title}</p>}
       {hasSeenTwin && <p class="quiet">You’ve seen this design, but one requirement or fact has changed.</p>}
       <Brief item={item} />
     </div>

@@ -54,7 +54,7 @@ async function listMentions(learner: DailyLearner): Promise<readonly boolean[]> 
     cleanup();
     await renderScreen(page as Screen<unknown>, {}, { ...fakeServices(learner.services.content), ...learner.services });
     await screen.findAllByText(loadedText);
-    mentions.push(/Spot the flaw|(\d|then a|then two) cases?|No cases/.test(document.body.textContent));
+    mentions.push(/Cases|(with a|Start the) case|(\d|then a|then two) cases?|No cases/.test(document.body.textContent));
   }
   return mentions;
 }

@@ -117,7 +117,7 @@ test('the exam’s result is by concept, and a second one is shown beside the fi
   await missConcept('raft', 'You got 18 of 20');
   expect(listColumns()).toEqual(['By concept', 'Today']);
   expect(screen.getAllByRole('rowheader')).toHaveLength(11);
-  expect(within(getRow(/^Spot the flaw/)).getAllByRole('link', { name: /: correct$/ })).toHaveLength(2);
+  expect(within(getRow(/^Cases/)).getAllByRole('link', { name: /: correct$/ })).toHaveLength(2);
   expect(within(getRow('Raft')).getAllByRole('link', { name: /: wrong$/ })).toHaveLength(2);
 
   services.advanceTime({ days: 2 });
