@@ -209,9 +209,9 @@ test('a lesson that was opened from a review leads back to the card as the learn
   await startApp('/review/');
   fireEvent.click(await screen.findByRole('button', { name: 'Show answer' }));
   const cardText = screen.getByRole('group', { name: 'Card' }).textContent;
-  const lessonUrl = (await screen.findByRole<HTMLAnchorElement>('link', { name: 'See the lesson' })).href;
+  const lessonUrl = (await screen.findByRole<HTMLAnchorElement>('link', { name: 'See the section' })).href;
   const reviewState = history.state;
-  followLink('See the lesson');
+  followLink('See the section');
   // On a busy machine, compiling the lesson's code takes longer than the `findByRole` timeout.
   await vi.dynamicImportSettled();
   await screen.findByRole('button', { name: 'Back to the review' });

@@ -70,7 +70,7 @@ async function studyOnFirstDay(page: Page): Promise<void> {
   await open(page, '');
   await expect(page.getByText('Were you charged?')).toBeVisible();
   await answerOpeningQuestion(page, true);
-  await page.getByRole('link', { name: 'Start the first lesson' }).click();
+  await page.getByRole('link', { name: 'Start the first section' }).click();
   await expect(page).toHaveURL(new RegExp(`${firstSectionPath}$`));
   await readSection(page, firstSectionPath);
   await page.getByRole('link', { name: 'Next: Plan your days' }).click();

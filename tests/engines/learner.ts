@@ -18,7 +18,7 @@ export async function answerFirstQuestion(screen: ScreenDriver): Promise<void> {
   await screen.waitFor('heading', 'Today');
   await tryFirstAnswer(screen);
   await playRunToEnd(screen);
-  await screen.waitFor('link', 'Start the first lesson');
+  await screen.waitFor('link', 'Start the first section');
 }
 
 /** Works through the open section, giving the first answer to each question. */

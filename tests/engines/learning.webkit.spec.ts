@@ -11,7 +11,7 @@ test('a learner reads a section, reviews its cards without a server after a rest
   const { screen } = device;
   await screen.open(site.url);
   await answerFirstQuestion(screen);
-  await screen.tap('link', 'Start the first lesson');
+  await screen.tap('link', 'Start the first section');
   await readSection(screen);
   await expect.poll(async () => (await readStoredLog(screen)).map(({ kind }) => kind)).toContain('sectionRead');
 

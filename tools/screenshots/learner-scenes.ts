@@ -41,7 +41,7 @@ async function takeNote(page: Page): Promise<void> {
 }
 
 export const learnerScenes: readonly ScreenshotScene[] = [
-  { name: 'attempt-answer', path: 'check/5.1/', study: failCheck('answers'), readyText: 'See the lesson' },
+  { name: 'attempt-answer', path: 'check/5.1/', study: failCheck('answers'), readyText: 'See the section' },
   { name: 'attempt-retry', path: 'check/5.1/', study: failCheck('retry'), readyText: 'Retry 1 of 3' },
   {
     name: 'today-updated',

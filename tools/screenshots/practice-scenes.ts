@@ -54,7 +54,7 @@ const itemScenes = allItemKinds.flatMap((kind): readonly ScreenshotScene[] => [
       return `#${items[0]?.id}`;
     },
     prepare: (page, course) => serveBankWith(kind, page, course),
-    readyText: 'See the lesson',
+    readyText: 'See the section',
   },
 ]);
 
@@ -172,7 +172,7 @@ export const practiceScenes: readonly ScreenshotScene[] = [
     path: 'review/',
     study: noExtraStudy,
     act: (page) => clickButton(page, 'Show answer'),
-    readyText: 'See the lesson',
+    readyText: 'See the section',
   },
   {
     name: 'review-figure',
@@ -187,7 +187,7 @@ export const practiceScenes: readonly ScreenshotScene[] = [
       await clickButton(page, 'Show answer');
       await page.getByRole('group', { name: 'Card' }).getByRole('img').waitFor();
     },
-    readyText: 'See the lesson',
+    readyText: 'See the section',
   },
   {
     name: 'review-card-menu',
@@ -236,7 +236,7 @@ export const practiceScenes: readonly ScreenshotScene[] = [
       await learner.takeCheck(course.bank, { items, answered: 1 });
       return `#${items[0]?.id}`;
     },
-    readyText: 'See the lesson',
+    readyText: 'See the section',
   },
   { name: 'check-perfect', path: checkPath, study: finishCheck([]), readyText: 'A perfect score' },
   { name: 'check-passed', path: checkPath, study: finishCheck([2]), readyText: '9 of 10' },

@@ -89,7 +89,7 @@ export const readingScenes: readonly ScreenshotScene[] = [
       await firstQuestionOption(page, true).click();
       await stepRunToEnd(page);
     },
-    readyText: 'Start the first lesson',
+    readyText: 'Start the first section',
   },
   { name: 'today', path: '', study: noExtraStudy, readyText: /days of study$/ },
   {
@@ -145,7 +145,7 @@ export const readingScenes: readonly ScreenshotScene[] = [
   { name: 'step-move', path: electionPath, act: openStepOfKind('move'), readyText: /Up to \d+ moves?/ },
   { name: 'step-move-missed', path: electionPath, act: openStepOfKind('move', false), readyText: /^Not quite/ },
   { name: 'step-linked', path: `${slowOrDeadPath}#two-in-one-role`, readyText: 'split brain' },
-  { name: 'step-summary', path: `${committedPath}summary/`, readyText: 'Open the lesson' },
+  { name: 'step-summary', path: `${committedPath}summary/`, readyText: 'Open the section' },
   { name: 'step-extra', path: 'learn/5.2/paxos-in-two-phases/#extra-steps', readyText: 'Show answer' },
   { name: 'one-page', path: `${slowOrDeadPath}#one-page`, readyText: 'At work' },
   { name: 'reader-guess', path: articlePath, readyText: 'Show answer' },

@@ -51,7 +51,7 @@ test('a learner can answer the first question, read a section, choose their minu
   await expect(page.getByRole('slider', { name: 'Step' })).toBeFocused();
   await page.keyboard.press('End');
   await expect(page.getByRole('slider', { name: 'Step' })).toBeFocused();
-  await pressWithKeyboard(page, link(page, 'Start the first lesson'));
+  await pressWithKeyboard(page, link(page, 'Start the first section'));
 
   await completeSectionByKeyboard(page, readFirstSteps());
   await expect(sectionSavedIndicator(page)).toBeVisible();

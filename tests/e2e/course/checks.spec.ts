@@ -76,7 +76,7 @@ const getQuestionPrefix = ({ prompt, text = prompt }: Item) => keepOnlyLetters(m
 async function answerCorrectly(page: Page, item: Item): Promise<void> {
   await enterResponse(page, item, true);
   await tap(page, 'Submit');
-  await tap(page, 'See the lesson');
+  await tap(page, 'See the section');
   await tap(page, /^Back to the (check|review)$/);
   await expect(page.getByText('Correct.', { exact: true })).toBeVisible();
   await tap(page, 'Next');
@@ -173,7 +173,7 @@ test('a learner fails a check, works through the mistakes, reviews them the next
   for (const nextLabel of ['Next mistake', 'Next mistake', 'Retry missed questions']) {
     await expect(page.locator('main h1')).toBeFocused();
     await expect(page.getByText('Not quite.', { exact: true })).toBeVisible();
-    await expect(page.getByRole('link', { name: 'See the lesson' })).toBeInViewport();
+    await expect(page.getByRole('link', { name: 'See the section' })).toBeInViewport();
     const counterText = await page.getByText(/^Question \d+ of 10$/).innerText();
     await tap(page, nextLabel);
     await expect(page.getByText(counterText)).toBeHidden();
@@ -227,7 +227,7 @@ test('the list of missed questions keeps its scroll position, names a twin’s i
   await missedQuestionLinks(page)
     .filter({ hasText: `${idea}.` })
     .tap();
-  await tap(page, 'See the lesson');
+  await tap(page, 'See the section');
   const [sectionId, stepId] = teaches.split('#');
   const step = findStepById(
     readModuleContent('5.2').sections.find((section) => section.id === sectionId)?.steps,

@@ -44,7 +44,7 @@ test('an outage is announced step by step, and its card comes back in the next r
   await clickButton(page, 'Missed it');
   await expectFocusOn(page, 'This card will come back in your reviews.');
   await clickButton(page, 'Next');
-  await page.getByRole('link', { name: /^See the lesson:/ }).click();
+  await page.getByRole('link', { name: /^See the section:/ }).click();
   await expect(page).toHaveURL(/when-retries-make-it-worse/);
   await page.goBack();
   await clickButton(page, 'Back');
@@ -54,7 +54,7 @@ test('an outage is announced step by step, and its card comes back in the next r
   await open(page, 'review/');
   await expect(currentReviewCard(page)).toContainText('no alerts fire');
   await clickButton(page, 'Show answer');
-  await page.getByRole('link', { name: 'See the lesson' }).click();
+  await page.getByRole('link', { name: 'See the section' }).click();
   await expect(page.getByText(/^Retries multiply the load/)).toBeInViewport();
 });
 

@@ -124,7 +124,7 @@ test('going back restores the step of the run and the scroll position in the ans
     await watchLink.click();
     await clickButton(page, 'Next');
     await clickButton(page, 'Next');
-    await page.getByRole('link', { name: /^See the lesson:/ }).click();
+    await page.getByRole('link', { name: /^See the section:/ }).click();
     await expect(page).toHaveTitle(/^Locks that expire/);
     await page.goBack();
     await expect(page.locator('main').getByText(/^Step 2 of/)).toBeVisible();

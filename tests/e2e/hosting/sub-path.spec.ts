@@ -30,7 +30,7 @@ test('a learner gets from the first question to a review, within the folder and 
   const errors = await collectPageErrors(page, site.url);
   await open(page, '');
   await answerOpeningQuestion(page, false);
-  await page.getByRole('link', { name: 'Start the first lesson' }).click();
+  await page.getByRole('link', { name: 'Start the first section' }).click();
   await expect(page).toHaveURL(`${site.url}learn/5.1/two-machines-is-enough/`);
   await readSection(page);
   await page.getByRole('link', { name: 'Next: Plan your days' }).click();

@@ -219,7 +219,7 @@ test('after the welcome question, the way to the first lesson is in view beside 
   await open(page, '');
   await page.locator('[data-option] button').first().click();
   await button(page, 'Show answer').click();
-  const startLink = page.getByRole('link', { name: 'Start the first lesson' });
+  const startLink = page.getByRole('link', { name: 'Start the first section' });
   const run = page.getByRole('figure', { name: 'What happened' });
   for (const element of [run, startLink]) await expect(element).toBeInViewport({ ratio: 1 });
   expect((await getEdges(startLink)).right).toBeLessThan((await getEdges(run)).left);

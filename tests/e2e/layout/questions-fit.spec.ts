@@ -27,7 +27,7 @@ test('after a miss, the verdict, the correct option and the chosen one are in vi
   await page.locator(`main input[value="${wrongOption && wrongOption.id}"]`).check();
   await page.getByRole('button', { name: 'Sure', exact: true }).click();
   await expect(page.getByText('Not quite.')).toBeInViewport({ ratio: 1 });
-  await expect(page.getByRole('link', { name: 'See the lesson' })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('link', { name: 'See the section' })).toBeInViewport({ ratio: 1 });
   const footer = await page.locator('[data-foot]').boundingBox();
   for (const hasText of [/^Correct: /, /^Wrong: /]) {
     const option = await page.getByRole('listitem').filter({ hasText }).boundingBox();

@@ -26,7 +26,7 @@ for (const [{ name, paths }, details] of routeGroups) {
 test('the link to the first lesson stays in place while the opening run plays', async ({ page }) => {
   await open(page, '');
   await firstQuestionOption(page, true).click();
-  const lessonLink = page.getByRole('link', { name: 'Start the first lesson' });
+  const lessonLink = page.getByRole('link', { name: 'Start the first section' });
   const tops = await lessonLink.evaluate(async (link) => {
     const seenTops = new Set<number>();
     while (!document.querySelector('main')?.textContent?.includes('You were charged')) {

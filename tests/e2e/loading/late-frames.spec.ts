@@ -141,7 +141,7 @@ test('going back to an open card also restores the scroll position of the list b
   await page.getByRole('list', { name: 'Cards' }).getByRole('button').last().click();
   const scrollYBefore = await page.evaluate(() => scrollY);
   expect(scrollYBefore).toBeGreaterThan(0);
-  await page.getByRole('dialog').getByText('Related lessons').click();
+  await page.getByRole('dialog').getByText('Related sections').click();
   await page.getByRole('dialog').locator('a[href*="/learn/"]').first().click();
   await expect(page).not.toHaveTitle(/^All cards/);
   await stopFrames(page);

@@ -24,7 +24,7 @@ export async function answerOpeningQuestion(page: Page, isCorrect: boolean): Pro
   }
   await skipToLastStep(page.getByRole('figure', { name: 'What happened' }));
   await expectAnnounced(page, await page.locator('figure .read').innerText());
-  await expect(page.getByRole('link', { name: 'Start the first lesson' })).toBeInViewport();
+  await expect(page.getByRole('link', { name: 'Start the first section' })).toBeInViewport();
 }
 
 /** The progress indicator in a section, such as "Step 2 of 7". The cards count as part of the wrap-up. */

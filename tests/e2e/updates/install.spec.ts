@@ -111,7 +111,7 @@ for (const [viewport, details] of tagWalkCases(viewports, () => ['iPhone'])) {
       await expect.poll(() => installBanner(page).evaluate(isUncovered)).toBe(true);
       await page.locator('main section button').first().tap();
       await buttonNamed(page, 'Show answer').tap();
-      for (const target of [page.getByRole('link', { name: 'Start the first lesson' }), installBanner(page)]) {
+      for (const target of [page.getByRole('link', { name: 'Start the first section' }), installBanner(page)]) {
         await expect.poll(() => target.evaluate(isUncovered)).toBe(true);
       }
     },

@@ -154,7 +154,7 @@ test.each([
   }
   await openTomorrowsReview();
   await screen.findByRole('button', { name: 'Submit' });
-  expect(screen.queryByRole('link', { name: 'See the lesson' })?.getAttribute('href')).toBe(
+  expect(screen.queryByRole('link', { name: 'See the section' })?.getAttribute('href')).toBe(
     isOffered ? `/learn/9.1/${teaches.replace('#', '/#')}` : undefined,
   );
 });

@@ -36,7 +36,7 @@ export function CardOrigin({ card, row, sources, isShown, onLeave }: CardOriginP
       {isEdited && <p>You’ve edited this card.</p>}
       <div class={styles.links}>
         <a href={href(path)} onClick={onLeave}>
-          See the lesson
+          See the section
         </a>
         {citedSources.length > 0 && (
           <details>

@@ -104,7 +104,7 @@ export function UnscoredQuestion(props: UnscoredQuestionProps) {
         secondary={
           submittedAnswer || props.isLessonOffered ? (
             <FooterAction href={href(getParagraphPath(item.teaches, props.module))} onClick={props.onLookUp}>
-              See the lesson
+              See the section
             </FooterAction>
           ) : (
             props.onSkip && <FooterAction onClick={props.onSkip}>Skip</FooterAction>

@@ -26,7 +26,7 @@ export function LessonExcerpt({ paragraph, module }: { readonly paragraph: strin
         <Paragraphs key={text} text={text} />
       ))}
       <p>
-        <a href={href(getParagraphPath(paragraph, module))}>See the lesson</a>
+        <a href={href(getParagraphPath(paragraph, module))}>See the section</a>
       </p>
     </section>
   );

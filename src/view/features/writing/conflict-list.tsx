@@ -21,7 +21,7 @@ const kindLabels: Readonly<Record<WritingKind, string>> = {
   ownCard: 'Your card',
   wording: 'Edited card',
   note: 'Note',
-  answer: 'Answer in a lesson',
+  answer: 'Answer in a section',
   designReview: 'Design review',
   labSetUp: 'Lab configuration',
 };

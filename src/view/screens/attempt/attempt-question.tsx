@@ -77,7 +77,7 @@ function useReturnDescription({ model, openItem }: AttemptQuestionProps): string
   const wasAnsweredOnOpen = useMemo(() => submittedAnswer !== null, [item.id]);
   if (!collection || isExtraQuestion || submittedAnswer?.isRight !== false) return null;
   const { assessment } = model.state.value;
-  if (isMissWaitingForLesson(item, assessment, collection.studyRows)) return 'once you’ve read its lesson';
+  if (isMissWaitingForLesson(item, assessment, collection.studyRows)) return 'once you’ve read its section';
   return wasAnsweredOnOpen
     ? describeCardReturn(collection, item.card)
     : describeMissedQuestionReturn(collection, item.card);
@@ -103,7 +103,7 @@ function AfterAnswerActions({ model, openItem: { item }, onNext }: AttemptQuesti
       )}
       <StudyFooter
         canScroll
-        secondary={<FooterAction href={href(getLessonPath(item, assessment))}>See the lesson</FooterAction>}
+        secondary={<FooterAction href={href(getLessonPath(item, assessment))}>See the section</FooterAction>}
       >
         <Button variant="go" onClick={onNext}>
           {isLast ? 'See results' : 'Next'}

@@ -61,7 +61,7 @@ export function PastAnswer({ model, attempt, number: questionNumber, Case }: Pas
       {backButton}
       <StudyFooter
         canScroll
-        secondary={item && <FooterAction href={href(getLessonPath(item, assessment))}>See the lesson</FooterAction>}
+        secondary={item && <FooterAction href={href(getLessonPath(item, assessment))}>See the section</FooterAction>}
       >
         {nextButton}
       </StudyFooter>

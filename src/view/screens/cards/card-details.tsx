@@ -84,7 +84,7 @@ export function CardDetails({ listedCard, collection, deckNames, onApply, onClos
             </Disclosure>
           )}
           {!isOwn && (
-            <Disclosure summary="Related lessons">
+            <Disclosure summary="Related sections">
               <LessonExcerpt paragraph={card.paragraph} module={card.module} />
             </Disclosure>
           )}

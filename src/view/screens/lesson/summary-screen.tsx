@@ -55,7 +55,7 @@ export const summaryScreen: Screen<LessonData> = {
         }
       >
         <Button variant="go" href={href(getLessonPath(section))}>
-          Open the lesson
+          Open the section
         </Button>
       </StudyFooter>
     </StudyFrame>
@@ -132,7 +132,7 @@ export function ShareSummaryButton({ section }: { readonly section: Lesson }) {
           isOpen={isOpen}
           onClose={() => setOpen(false)}
         >
-          The link opens this summary, with a link to the lesson. Your answers aren’t included, and no account is
+          The link opens this summary, with a link to the section. Your answers aren’t included, and no account is
           needed.
         </ShareDialog>
       </span>

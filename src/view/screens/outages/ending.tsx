@@ -44,7 +44,7 @@ export function OutageEnding({ model: { outage, focusKey, play, goTo }, sources 
       >
         The link opens at the first alert. Your answers aren’t included, and no account is needed.
       </ShareDialog>
-      <Button href={href(outage.section.path)}>See the lesson: {outage.section.title}</Button>
+      <Button href={href(outage.section.path)}>See the section: {outage.section.title}</Button>
       <Sheet tone="list">
         {outage.model && (
           <Disclosure summary="Try it in a design model">

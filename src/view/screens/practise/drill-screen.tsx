@@ -145,7 +145,7 @@ function BetweenSets({ family, bank, model, cardReturnText }: BetweenSetsProps) 
       <StudyFooter
         secondary={
           <>
-            <FooterAction href={href(getParagraphPath(family.teaches, family.module))}>See the lesson</FooterAction>
+            <FooterAction href={href(getParagraphPath(family.teaches, family.module))}>See the section</FooterAction>
             {hasStarted && <FooterAction {...(shouldSuggestStopping ? continueButtonProps : doneButtonProps)} />}
           </>
         }

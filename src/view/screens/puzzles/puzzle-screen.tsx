@@ -97,7 +97,7 @@ function useBackLink({ module, section }: ProvenPuzzle): { readonly path: string
   const { navigation } = useServices();
   const [isFromLesson, setFromLesson] = useState(false);
   useEffect(() => setFromLesson(new URLSearchParams(navigation.currentUrl().query).get('from') === 'lesson'), []);
-  if (isFromLesson) return { path: `/learn/${module}/${section}/#${SUMMARY_ID}`, name: 'Lesson' };
+  if (isFromLesson) return { path: `/learn/${module}/${section}/#${SUMMARY_ID}`, name: 'Section' };
   return { path: '/puzzles/', name: 'Puzzles' };
 }
 

@@ -61,7 +61,7 @@ export function OftenMissedNotice({ onLeave, ...props }: CardActionsProps & { re
           <>
             It may help to{' '}
             <a href={href(lessonPath)} onClick={onLeave}>
-              go through its lesson again
+              go through its section again
             </a>
             .
           </>

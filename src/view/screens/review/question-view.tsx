@@ -48,7 +48,7 @@ export function QuestionView({ question, state, onAnswer, onSkip, onNext, onLook
       returnTimeText={kind === 'missed' ? nextReviewText : null}
       isSubmitDisabled={!canAnswer(state)}
       isLessonOffered={isLessonOffered}
-      hint={isLessonOffered && !answer ? 'It may help to see the lesson first.' : formatHint(answer)}
+      hint={isLessonOffered && !answer ? 'It may help to see the section first.' : formatHint(answer)}
       onCorrect={() => onAnswer(true)}
       onMissed={() => onAnswer(false)}
       onNext={onNext}

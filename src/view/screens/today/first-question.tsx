@@ -76,7 +76,7 @@ export function FirstQuestion({ hook, firstLessonUrl, loggedAnswer, onAnswer }: 
   const outcome = <Prose as="p" class="read" text={hook.outcome} />;
   const startButton = (
     <Button variant="go" href={firstLessonUrl}>
-      Start the first lesson
+      Start the first section
     </Button>
   );
   const revealButton = (

@@ -213,9 +213,9 @@ test('an optional deeper section ends with its own questions, logs each answer, 
   await screen.findByText('Question 1 of 2 · not scored');
   fireEvent.click(screen.getByRole('radio', { name: /Engines astern now/ }));
   clickButton('Submit');
-  // First follow "See the lesson", which stays in this section and hides the question. Then clear the hash, as Back
+  // First follow "See the section", which stays in this section and hides the question. Then clear the hash, as Back
   // would, which shows the question again.
-  for (const hash of [screen.getByRole<HTMLAnchorElement>('link', { name: 'See the lesson' }).hash, '']) {
+  for (const hash of [screen.getByRole<HTMLAnchorElement>('link', { name: 'See the section' }).hash, '']) {
     location.hash = hash;
     fireEvent(window, new Event('hashchange'));
     await waitFor(() => expect(screen.queryAllByText(/not scored/)).toHaveLength(hash ? 0 : 1));

@@ -146,7 +146,7 @@ test('the summary page uses the takeaway as its description, stores nothing and 
   await renderScreen(summaryScreen, { module: '9.1', section: section.id }, services);
   await findTakeawayHeading();
   expect(screen.getByRole('article').textContent).toMatch(/crosses the sound.*The Harbour Book/s);
-  expect(getLinkPath('Open the lesson')).toBe('/learn/9.1/two-harbours/');
+  expect(getLinkPath('Open the section')).toBe('/learn/9.1/two-harbours/');
   expect(await readEvents()).toEqual([]);
 });
 

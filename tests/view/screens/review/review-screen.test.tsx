@@ -211,7 +211,7 @@ test('the answer is hidden until the learner asks for it, and then each grade bu
       screen.getByRole('button', { name: new RegExp(`^${gradeLabel} (tomorrow|in \\d+ (days|weeks))`) }),
     ).toBeTruthy();
   }
-  expect((await screen.findByRole('link', { name: 'See the lesson' })).getAttribute('href')).toBe(
+  expect((await screen.findByRole('link', { name: 'See the section' })).getAttribute('href')).toBe(
     '/learn/9.1/two-harbours/#two-are-enough',
   );
 });
@@ -617,7 +617,7 @@ test('the notice on a course card that keeps being missed offers its lesson', as
   await renderReview();
   await findCard();
   clickButton('Show answer');
-  expect((await screen.findByRole('link', { name: /its lesson/ })).getAttribute('href')).toMatch(/two-harbours\/#./);
+  expect((await screen.findByRole('link', { name: /its section/ })).getAttribute('href')).toMatch(/two-harbours\/#./);
 });
 
 test('an own card can be edited in the review once it’s been missed on five days', async () => {

@@ -49,7 +49,7 @@ test('a new learner misses the first question, tries again, sees what happened, 
     expect(getFocusedText()).toBe('Not quite. You did not see that either. Try again, or show the answer.'),
   );
   expect(screen.queryByText(/There was fog/)).toBeNull();
-  expect(screen.queryByRole('link', { name: 'Start the first lesson' })).toBeNull();
+  expect(screen.queryByRole('link', { name: 'Start the first section' })).toBeNull();
   // `hook` is the ID of the question that Today asks first-time visitors.
   await waitFor(async () => expect(await unwrapValue(services.progress.row('prompt', 'hook'))).toBeTruthy());
   clickButton('Yes');
@@ -59,9 +59,9 @@ test('a new learner misses the first question, tries again, sees what happened, 
   clickButton('Nobody knows');
   expect(getFocusedText()).toBe('Correct. There was fog.');
   expect(await screen.findByRole('figure', { name: 'What happened' })).toBeTruthy();
-  expect(screen.getByRole('link', { name: 'Start the first lesson' })).toBeTruthy();
+  expect(screen.getByRole('link', { name: 'Start the first section' })).toBeTruthy();
   for (let step = 0; step < 3; step++) fireEvent.click(screen.getByRole('button', { name: 'Next step' }));
-  expect((await screen.findByRole('link', { name: 'Start the first lesson' })).getAttribute('href')).toBe(
+  expect((await screen.findByRole('link', { name: 'Start the first section' })).getAttribute('href')).toBe(
     '/learn/9.1/two-harbours/',
   );
   expect(await unwrapValue(services.progress.row('prompt', 'hook'))).toEqual({
@@ -99,7 +99,7 @@ test('the first question’s tries survive a reload, until it’s closed', async
 test('until the learner starts the course, Today shows the first question with its answer and a link to the first lesson', async () => {
   await appendEvents({ kind: 'promptAnswered', prompt: 'hook', choice: 'no', isRight: false });
   await renderToday();
-  expect((await screen.findByRole('link', { name: 'Start the first lesson' })).getAttribute('href')).toBe(
+  expect((await screen.findByRole('link', { name: 'Start the first section' })).getAttribute('href')).toBe(
     '/learn/9.1/two-harbours/',
   );
   expect(queryFirstQuestion()).toBeTruthy();

@@ -129,7 +129,7 @@ export function FindingRun({ design, setUp, report, answer, finding, findingId }
           </Notice>
         )}
         <p class={`${styles.links} ${styles.underBoard}`}>
-          {lesson && <a href={href(lesson.path)}>See the lesson: {lesson.title}</a>}
+          {lesson && <a href={href(lesson.path)}>See the section: {lesson.title}</a>}
           {otherRuns.length > 0 && (
             <button type="button" class={boardPageStyles.opener} onClick={() => setOpenDialog('others')}>
               Other faults

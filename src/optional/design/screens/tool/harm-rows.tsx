@@ -111,7 +111,7 @@ function HarmRow({ design, setUp, answer, triedFaults }: HarmRowProps): JSX.Elem
           <TextWithCode text={isUnderstated ? describeModelFaultCount(answer) : describeAnswerCauses(answer)} />{' '}
           {!hasRun && lesson && (
             <a href={href(lesson.path)}>
-              See the lesson<span class="hidden-text">: {lesson.title}</span>
+              See the section<span class="hidden-text">: {lesson.title}</span>
             </a>
           )}
         </p>

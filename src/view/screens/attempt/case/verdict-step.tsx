@@ -79,7 +79,7 @@ export function VerdictStep({ model, attempt, openCase, note, end, onContinue }:
         <Folds item={item} shownIds={[pick, key]} lessonUrl={item.flaw ? undefined : lessonUrl} />
       </StepLayout>
       {item.flaw ? (
-        <StudyFooter canScroll secondary={<FooterAction href={lessonUrl}>See the lesson</FooterAction>}>
+        <StudyFooter canScroll secondary={<FooterAction href={lessonUrl}>See the section</FooterAction>}>
           <Button variant="go" onClick={onContinue}>
             Choose a fix
           </Button>
@@ -155,7 +155,7 @@ function Folds({ item, shownIds, lessonUrl }: FoldsProps): VNode {
       <div class={styles.links}>
         {lessonUrl && (
           <Button variant="quiet" href={lessonUrl}>
-            See the lesson
+            See the section
           </Button>
         )}
         <Button variant="quiet" onClick={report}>

@@ -82,5 +82,5 @@ function describeSkippedRounds({ rounds }: ProvenPuzzle, round: ProvenRound): st
   const coveredRoundNumbers = mainRounds
     .slice(0, mainRounds.indexOf(round))
     .flatMap(({ isInLesson }, index) => (isInLesson ? `${index + 1}` : []));
-  return `The lesson already covered ${coveredRoundNumbers.length > 1 ? 'rounds' : 'round'} ${formatList(coveredRoundNumbers)}.`;
+  return `The section already covered ${coveredRoundNumbers.length > 1 ? 'rounds' : 'round'} ${formatList(coveredRoundNumbers)}.`;
 }

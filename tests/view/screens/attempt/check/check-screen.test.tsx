@@ -106,12 +106,12 @@ test('if shortcuts are switched off, the keys do nothing and are not shown', asy
   expect(getButton('Guess').textContent).toBe('Guess');
 });
 
-test('"See the lesson" leads to the paragraph, and going back leads to the answer', async () => {
+test('"See the section" leads to the paragraph, and going back leads to the answer', async () => {
   await openCheck();
   await startCheck();
   chooseOption(WRONG_OPTION);
   clickButton(/Think so/);
-  const lessonLink = screen.getByRole('link', { name: 'See the lesson' });
+  const lessonLink = screen.getByRole('link', { name: 'See the section' });
   expect(lessonLink.getAttribute('href')).toBe('/learn/9.1/two-harbours/#two-are-enough');
   await waitFor(async () => expect(await readEventKinds()).toContain('checkAnswered'));
   await waitFor(() => expect(location.hash).not.toBe(''));
@@ -369,7 +369,7 @@ test('a past attempt shows each mistake with both answers, the reasons and a lin
   await renderCheck();
   expect(await screen.findByText('Wrong:')).toBeTruthy();
   expect(screen.getByText('Right, the quay is free.', visibleTextOptions)).toBeTruthy();
-  expect(screen.getByRole('link', { name: 'See the lesson' }).getAttribute('href')).toMatch(/two-harbours\/#\w/);
+  expect(screen.getByRole('link', { name: 'See the section' }).getAttribute('href')).toMatch(/two-harbours\/#\w/);
   expect(document.activeElement).toBe(screen.getByRole('heading', { level: 1 }));
 });
 
