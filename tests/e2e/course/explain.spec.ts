@@ -34,7 +34,7 @@ test('a review ends with a prompt, whose answer survives a reload, can be undone
 }) => {
   await restoreSceneStudy(page, site.url, finishCardsBeforePrompt);
   await open(page, '');
-  await page.getByRole('link', { name: 'Explain one idea', exact: true }).click();
+  await page.getByRole('link', { name: 'Explain one concept', exact: true }).click();
   await expectFocusOn(page, markupToPlainText(prompt!.prompt));
   await expect(page.getByRole('checkbox')).toHaveCount(0);
   // The field doesn't have the focus yet.
@@ -60,7 +60,7 @@ test('a review ends with a prompt, whose answer survives a reload, can be undone
   await press(page, 'Done');
   await page.getByText(/^You explained Partial Failure/).waitFor();
   await open(page, '');
-  await expect(page.getByRole('list', { name: 'Your day' })).toContainText('1 idea explained');
+  await expect(page.getByRole('list', { name: 'Your day' })).toContainText('1 concept explained');
 
   await page.clock.setFixedTime(studiedMorning.getTime() + 3 * DAY_MS);
   await open(page, 'you/notes/');

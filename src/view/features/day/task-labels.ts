@@ -33,9 +33,9 @@ export function describeCourseStep(step: CourseStep, standing: Standing): StepDe
     const { title, steps: stepCount, isClosing } = section;
     // `stepIndex` is the 0-based lesson step where the learner left off, or `null` if the section isn't in progress.
     if (stepIndex !== null) {
-      // An article (`isText`) has a part for each heading. Index 0 is its opening question, which also shows as part 1.
+      // An article (`isText`) has a step for each heading. Index 0 is its opening question, which also shows as step 1.
       const position = section.isText
-        ? `Part ${stepIndex || 1} of ${stepCount - 1}`
+        ? `Step ${stepIndex || 1} of ${stepCount - 1}`
         : `Step ${stepIndex + 1} of ${stepCount}`;
       return { title, note: stepIndex < stepCount ? position : 'Wrap-up', label: 'Continue', path };
     }
@@ -79,7 +79,7 @@ export const hasLostAttempt = (step: CourseStep, { openAttempts }: Standing): bo
 export const formatReviewSize = ({ cards, retries, mayRunOutOfTime }: ReviewTask): string =>
   (mayRunOutOfTime ? 'up to ' : '') + formatCount(cards + retries, 'card');
 
-export const formatIdeaCount = (count: number): string => (count === 1 ? 'one idea' : `${count} ideas`);
+export const formatConceptCount = (count: number): string => (count === 1 ? 'one concept' : `${count} concepts`);
 
 /** Describes a task in Today's list: the review, a course step or practice. */
 export function describeTask(task: OpenTask, standing: Standing): StepDescription {
@@ -100,7 +100,7 @@ export function describeTask(task: OpenTask, standing: Standing): StepDescriptio
     );
   }
   const title = 'Today’s review';
-  const explanation = `explain ${formatIdeaCount(task.prompts)}`;
+  const explanation = `explain ${formatConceptCount(task.prompts)}`;
   if (task.cards === 0) {
     return { title, note: capitalise(explanation), label: capitalise(explanation), path: '/review/#explain' };
   }

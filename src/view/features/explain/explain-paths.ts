@@ -1,4 +1,4 @@
-export const EXPLAIN_TITLE = 'Explain it';
+export const EXPLAIN_TITLE = 'Explain it in your own words';
 
 export const getExplainPath = (conceptId: string): string => `/concepts/${conceptId}/explain/`;
 

@@ -50,16 +50,13 @@ export function PromptView({
   };
   const postpone = () => remove({ kind: 'cardBuried', card: id, until: toStudyDay(clock.now()) + 1 }, 'Postponed.');
   const suspend = () =>
-    remove(
-      { kind: 'cardSuspended', card: id },
-      `Suspended. You can unsuspend it under “Explain it” on ${goal?.name}’s page.`,
-    );
+    remove({ kind: 'cardSuspended', card: id }, `Suspended. You can unsuspend it from ${goal?.name}’s page.`);
   if (!isLoaded) return null;
   if (!value) {
     return (
       <>
         <StorageNotice error={error} onRetry={retry} />
-        {!error && <p class="read">Today’s idea to explain isn’t on this device yet. Go online to download it.</p>}
+        {!error && <p class="read">Today’s concept to explain isn’t on this device yet. Go online to download it.</p>}
         <StudyFooter isCentred>
           <Button onClick={() => void postpone()}>Not today</Button>
         </StudyFooter>

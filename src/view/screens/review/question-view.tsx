@@ -44,7 +44,7 @@ export function QuestionView({ question, state, onAnswer, onSkip, onNext, onLook
       initialProgress={savedWork.get(question)}
       onProgressChange={(work) => savedWork.set(question, work)}
       onLookUp={onLookUp}
-      kicker={isLessonOffered ? 'An idea you keep missing' : kickers[kind]}
+      kicker={isLessonOffered ? 'A weak spot' : kickers[kind]}
       returnTimeText={kind === 'missed' ? nextReviewText : null}
       isSubmitDisabled={!canAnswer(state)}
       isLessonOffered={isLessonOffered}

@@ -59,7 +59,7 @@ function buildOfferTile(offer: DayOffer, day: DayOverview): OfferTile {
       const { title } = offer.section;
       const note = day.collection ? describeEvidence(day.collection, offer) : undefined;
       const illustration = getStepIllustration(buildSectionStep(offer.module, offer.section, day.rows), day.rows);
-      const kicker = `Worth redoing · ${offer.section.minutes} min`;
+      const kicker = `Weak spot · ${offer.section.minutes} min`;
       return {
         module: offer.module.id,
         illustration,
@@ -75,7 +75,7 @@ function buildOfferTile(offer: DayOffer, day: DayOverview): OfferTile {
       return {
         illustration: { nodes: offer.ideas.map(({ module }) => ({ isLit: false, hue: module.hue })) },
         kicker: `Before your deadline · ${link.minutes} min`,
-        title: 'Practise your weakest ideas',
+        title: 'Practise your weak spots',
         note: offer.ideas.map(({ section }) => section.title).join(' · '),
         path: link.path,
       };

@@ -29,7 +29,7 @@ export function buildTaskRow(task: Task, day: DayOverview): TaskRow {
       const { toRetry } = day.remainingCounts;
       const note = [
         task.cards > 0 && formatCount(task.cards, 'card'),
-        task.prompts > 0 && `${formatCount(task.prompts, 'idea')} explained`,
+        task.prompts > 0 && `${formatCount(task.prompts, 'concept')} explained`,
         toRetry > 0 && `${formatCount(toRetry, 'card')} to retry`,
       ]
         .filter(Boolean)

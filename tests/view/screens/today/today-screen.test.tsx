@@ -127,7 +127,7 @@ test('a learner who comes back sees the section that they left, and not the firs
   await renderToday();
   expect(await screen.findByRole('link', { name: /^Two harbours/ })).toBeTruthy();
   expect(screen.getByRole('link', { name: 'Continue' }).getAttribute('href')).toBe('/learn/9.1/two-harbours/');
-  expect(screen.getByText('Part 2 of 2 · then a check')).toBeTruthy();
+  expect(screen.getByText('Step 2 of 2 · then a check')).toBeTruthy();
   expect(screen.queryByText('Today’s review')).toBeNull();
   await waitFor(() => expect(queryFirstQuestion()).toBeNull());
 });
