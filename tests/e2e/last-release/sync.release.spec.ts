@@ -199,7 +199,7 @@ test('the last release shows practice that was put off, and agrees on what has b
   await restoreStudiedWeeks(laptop, site.url);
   await open(laptop, '');
   await buttonNamed(laptop, 'Not today').click();
-  await expect(laptop.getByText('Put off for today')).toBeVisible();
+  await expect(laptop.getByRole('link', { name: /Not today/ })).toBeVisible();
   for (const page of [laptop, phone]) await joinSync(page, code);
   await syncBothDevices(laptop, phone);
   const readStanding = async (page: Page) => ({

@@ -51,7 +51,7 @@ function buildPracticeDoneRow(handled: readonly Practice[], day: DayOverview): T
   if (!practice) throw new Error('A finished practice task has no entries.');
   const { title, path } = getPracticeView(practice).describe(practice);
   // A deadline's last day has no later day to put anything off to.
-  const putOffNote = day.plan.deadline?.nextDay === null ? 'Skipped' : 'Put off for today';
+  const putOffNote = day.plan.deadline?.nextDay === null ? 'Skipped' : 'Not today';
   // The row still leads to what was put off, so that a mistaken tap costs nothing.
   if (!practice.isFinishedToday) return { title, note: putOffNote, path, minutes: 0, isDone: false };
   const { advice, ...done } = describeDone(practice);

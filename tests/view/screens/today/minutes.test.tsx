@@ -138,7 +138,7 @@ test('one tap on Not today puts off all of the day’s practice', async () => {
     return append(...args);
   });
   fireEvent.click(screen.getByRole('button', { name: 'Not today' }));
-  await screen.findByText('Put off for today');
+  await screen.findByRole('link', { name: /Not today/ });
   expect(document.activeElement).toBe(headline);
   expect(screen.queryByRole('button', { name: 'Not today' })).toBeNull();
 });
