@@ -93,7 +93,7 @@ async function answerCase({ page, open, tap }: Visitor): Promise<void> {
 
 async function explainConcept({ page, open, tap }: Visitor): Promise<void> {
   await open('concepts/partial-failure/explain/');
-  await tap('a prompt’s model answer', findButton(page, 'Show a model answer'), 'main [type=checkbox]');
+  await tap('a prompt’s model answer', findButton(page, 'Compare my answer'), 'main [type=checkbox]');
   await tap('saving an explanation', findButton(page, 'None of these'), 'main a[data-primary]');
 }
 

@@ -14,7 +14,7 @@ async function pressSlowly(page: Page, name: string): Promise<void> {
 
 async function tickOnePoint(page: Page): Promise<void> {
   await page.getByRole('textbox').fill('We can’t tell whether it went through, so we retry with the same key.');
-  await pressSlowly(page, 'Show a model answer');
+  await pressSlowly(page, 'Compare my answer');
   await page.getByRole('checkbox').first().check();
 }
 

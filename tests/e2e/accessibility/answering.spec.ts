@@ -120,9 +120,9 @@ const controls: Record<string, AnswerControl> = {
     widget: 'checkboxes',
     open: async (page) => {
       await openStep(page, 'own-words');
-      await buttonNamed(page, 'Show a model answer').waitFor();
+      await buttonNamed(page, 'Compare my answer').waitFor();
       for (const key of ['Enter', 'Space']) await page.keyboard.press(key);
-      await buttonNamed(page, 'Show a model answer').click();
+      await buttonNamed(page, 'Compare my answer').click();
     },
     keys: ['2', 'Enter'],
     clicks: (page) => [optionRow(page, 2)],

@@ -40,7 +40,7 @@ test('a review ends with a prompt, whose answer survives a reload, can be undone
   // The field doesn't have the focus yet.
   await page.keyboard.type(WORDS);
   await waitForReadingTime(page);
-  await buttonNamed(page, 'Show a model answer').dblclick();
+  await buttonNamed(page, 'Compare my answer').dblclick();
   await expectFocusOn(page, /Which did you cover/);
   await expect(point(page, points.length - 1)).toBeInViewport();
   expect(await findAxeViolations(page, {})).toEqual([]);
@@ -68,7 +68,7 @@ test('a review ends with a prompt, whose answer survives a reload, can be undone
   await page.getByRole('link', { name: /Partial Failure/ }).click();
   await expect(page.getByRole('textbox', { name: /aloud/ })).toHaveValue('');
   await expect(page.getByText('Missed last time')).toHaveCount(0);
-  await press(page, 'Show a model answer');
+  await press(page, 'Compare my answer');
   await expect(page.getByRole('checkbox', { name: /Missed last time/ })).toHaveCount(points.length - 2);
   await expect(point(page, 0)).not.toHaveAccessibleName(/Missed/);
 });

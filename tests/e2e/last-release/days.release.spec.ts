@@ -59,7 +59,7 @@ async function missCase(page: Page): Promise<string> {
 
 async function explainRaft(page: Page): Promise<void> {
   await open(page, 'concepts/raft/explain/');
-  for (const name of ['Show a model answer', 'None of these']) {
+  for (const name of ['Compare my answer', 'None of these']) {
     await buttonNamed(page, name).waitFor();
     await waitForReadingTime(page);
     await buttonNamed(page, name).click();

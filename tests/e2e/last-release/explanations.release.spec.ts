@@ -36,7 +36,7 @@ test('an explanation that the last release left unmarked can be finished here, a
   await open(laptop, PROMPT_PATH);
   await expect(laptop.getByRole('textbox')).toHaveValue(FIRST_WORDS);
   await laptop.getByRole('textbox').fill(ALL_WORDS);
-  for (const name of ['Show a model answer', 'None of these', 'Undo']) await press(name);
+  for (const name of ['Compare my answer', 'None of these', 'Undo']) await press(name);
   await laptop.getByRole('checkbox').first().check();
   await press('Done');
   await expectFocusOn(laptop, /^You covered 1 of/);

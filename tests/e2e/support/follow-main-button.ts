@@ -56,7 +56,7 @@ function pressOnce({ main, readingMs }: { main: string; readingMs: number }): 'e
   // Backdate the click, because the app ignores a grade given before the learner could have read the answer.
   if (revealButton) Object.defineProperty(click, 'timeStamp', { value: click.timeStamp - readingMs });
   // It also ignores a prompt's two steps if they come that soon, so those are postdated.
-  const promptStep = ['Show a model answer', 'None of these'].indexOf(button?.textContent ?? '') + 1;
+  const promptStep = ['Compare my answer', 'None of these'].indexOf(button?.textContent ?? '') + 1;
   if (promptStep > 0) {
     Object.defineProperty(click, 'timeStamp', { value: click.timeStamp + promptStep * 2 * readingMs });
   }

@@ -157,7 +157,7 @@ export const waitForReadingTime = (page: Page): Promise<void> => page.waitForTim
 export const gradeButton = (page: Page, grade: GradeName): Locator =>
   page.getByRole('group', { name: 'How well did you know it?' }).getByRole('button', { name: new RegExp(`^${grade}`) });
 
-const modelAnswerButton = (page: Page): Locator => page.getByRole('button', { name: 'Show a model answer' });
+const modelAnswerButton = (page: Page): Locator => page.getByRole('button', { name: 'Compare my answer' });
 
 /**
  * Reveals the answer, grades the card, waits until the grade is saved, and puts off any prompt that follows. If this fails, the assertion message shows

@@ -18,7 +18,7 @@ interface PointsChecklistProps extends PointsProps {
   readonly onSubmit?: (() => void) | undefined;
 }
 
-export const REVEAL_LABEL = 'Show a model answer';
+export const REVEAL_LABEL = 'Compare my answer';
 
 export const getFinishLabel = (ticked: readonly string[]): string => (ticked.length === 0 ? 'None of these' : 'Done');
 

@@ -52,7 +52,7 @@ async function press(name: string) {
 }
 
 async function markAnswer() {
-  await press('Show a model answer');
+  await press('Compare my answer');
   await press('None of these');
 }
 
@@ -67,13 +67,13 @@ test('a letter goes to the field instead of undoing the last step, until the poi
   await openReview();
   // Suspending the first prompt is a step that U would undo.
   await press('Suspend');
-  await screen.findByRole('button', { name: 'Show a model answer' });
+  await screen.findByRole('button', { name: 'Compare my answer' });
   const field = await findField();
   const isLeftToBrowser = fireEvent.keyDown(document.activeElement!, { key: 'u' });
   expect([isLeftToBrowser, document.activeElement]).toEqual([true, field]);
   expect(services.journal.entries()).toEqual([]);
 
-  await press('Show a model answer');
+  await press('Compare my answer');
   fireEvent.keyDown(document.activeElement!, { key: 'u' });
   await expect.poll(() => readEvents('cardResumed')).toHaveLength(1);
 });
@@ -90,7 +90,7 @@ test('a prompt can be suspended in a review, and unsuspended and answered on its
   await openPromptPage();
   await press('Unsuspend');
   await screen.findByRole('button', { name: 'Suspend' });
-  await press('Show a model answer');
+  await press('Compare my answer');
   for (const point of await screen.findAllByRole('checkbox')) fireEvent.click(point);
   await press('Done');
   await expectFocusOn(`You covered ${prompt.points.length} of ${prompt.points.length} points`);
@@ -111,7 +111,7 @@ test('an unmarked answer is still in its field on later days, and a marked one i
   await openPromptPage();
   expect((await findField()).value).toBe('');
   expect(screen.queryByText(WORDS)).toBeNull();
-  await press('Show a model answer');
+  await press('Compare my answer');
   await screen.findByText(WORDS);
 });
 
@@ -164,7 +164,7 @@ test('a review moves on when another tab answers its prompt, and only counts the
 test('text that’s too long to save keeps its warning beside the points, and is only quoted in part', async () => {
   await openPromptPage();
   await typeAnswer('a'.repeat(50_000));
-  await press('Show a model answer');
+  await press('Compare my answer');
   await waitFor(() => expect(screen.queryByRole('textbox')).toBeNull());
   expect(screen.getByRole('main').textContent).toContain('50,000 characters');
   expect(screen.getByRole('main').textContent.length).toBeLessThan(5000);

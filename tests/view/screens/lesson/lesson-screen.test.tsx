@@ -265,7 +265,7 @@ test('an answer in the learner’s own words is saved as it’s typed, and the p
   await reopen('#why-wait');
   await waitFor(async () => expect((await findAnswerField()).value).toBe('Because of the tide.'));
 
-  clickButton('Show a model answer');
+  clickButton('Compare my answer');
   expect(screen.getByText('Because of the tide.')).toBeTruthy();
   await waitForFocusedText(/Which did you cover/);
   fireEvent.click(screen.getByRole('checkbox', { name: 'Mind the tide' }));

@@ -222,7 +222,7 @@ test('an answer in the learner’s own words is saved under its step’s ID, and
   const findField = () => screen.findByRole<HTMLTextAreaElement>('textbox');
   await waitFor(async () => expect((await findField()).readOnly).toBe(false));
   fireEvent.input(await findField(), { target: { value: 'Because of the tide.' } });
-  await press('Show a model answer');
+  await press('Compare my answer');
   fireEvent.click(screen.getByRole('checkbox', { name: 'Mind the tide' }));
   await press('Done');
   await waitFor(async () => expect(await readAnswers()).toEqual(['two-harbours#why-wait false']));

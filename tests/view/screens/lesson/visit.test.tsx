@@ -194,7 +194,7 @@ test('following a link to a step doesn’t change the visit’s position or answ
 
 test('the points that were ticked in an "in your own words" question are restored', async () => {
   await openInNewHistoryEntry(services);
-  await press('Go to step 7', 'Show answer', 'Next', 'Show a model answer');
+  await press('Go to step 7', 'Show answer', 'Next', 'Compare my answer');
   fireEvent.click(await screen.findByRole('checkbox', { name: 'Mind the tide' }));
   await openInNewHistoryEntry(services);
   await screen.findByRole('checkbox', { name: 'Mind the tide', checked: true });
