@@ -37,10 +37,10 @@ export const otherScenes: readonly ScreenshotScene[] = [
     name: 'design-review-with-findings',
     path: 'design/lock/',
     act: async (page) => {
-      for (const name of ['Show the answers', 'Add to a review', 'A new review']) {
+      for (const name of ['Show the answers', 'Add to a design review', 'A new design review']) {
         await page.getByRole('button', { name }).click();
       }
-      await page.getByRole('link', { name: 'Open the review' }).click();
+      await page.getByRole('link', { name: 'Open the design review' }).click();
     },
     readyText: /\d open risks/,
   },

@@ -25,10 +25,10 @@ test('a review lists each risk once, links it to its options, and can be exporte
   await page.getByRole('link', { name: 'Add a configuration' }).tap();
   await page.locator('main a[href*="design/retry/"]').first().tap();
   await page.getByRole('button', { name: 'Show the answers' }).tap();
-  await page.getByRole('button', { name: 'Add to a review' }).tap();
+  await page.getByRole('button', { name: 'Add to a design review' }).tap();
   await page.getByRole('dialog').getByRole('button', { name: 'Checkout' }).tap();
   await expectFocusOn(page, 'The configuration is in the review');
-  await page.getByRole('link', { name: 'Open the review' }).tap();
+  await page.getByRole('link', { name: 'Open the design review' }).tap();
 
   const risks = page.getByRole('region', { name: 'Risks' });
   const worstRisk = page.locator('#risk-1');

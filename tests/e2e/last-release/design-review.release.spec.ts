@@ -15,9 +15,9 @@ const TYPED_ANSWER = 'Our runbook says that we retry three times.';
 
 async function addToReview(page: Page, configUrl: string, reviewName: string): Promise<void> {
   await open(page, configUrl);
-  await clickButton(page, 'Add to a review');
+  await page.getByRole('button', { name: /^Add to a (design )?review/ }).click();
   await clickButton(page, reviewName);
-  await page.getByRole('link', { name: 'Open the review' }).click();
+  await page.getByRole('link', { name: /^Open the (design )?review/ }).click();
 }
 
 /**

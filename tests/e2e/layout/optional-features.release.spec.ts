@@ -15,7 +15,7 @@ test('a term that expands to its definition is printed as a plain word', async (
   await open(page, 'questions/review/#kubernetes-controller');
   await page.emulateMedia({ media: 'print' });
   await expect(page.getByRole('button', { name: 'Raft' }).first()).toBeVisible();
-  await expect(page.getByRole('button', { name: 'New review' })).toBeHidden();
+  await expect(page.getByRole('button', { name: 'New design review' })).toBeHidden();
 });
 
 test('disclosures stay open, and the reading position is kept when a column stops scrolling independently', async ({

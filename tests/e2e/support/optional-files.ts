@@ -24,7 +24,7 @@ export async function expectOptionalPagesToOpen(page: Page): Promise<void> {
   // The section's figure is optional code. Its text alone can open from a file that the update didn't change.
   await expect(page.getByRole('button', { name: 'Add D' })).toBeVisible();
   await open(page, 'design/etcd/#v=1');
-  await expect(buttonNamed(page, 'Add to a review')).toBeVisible();
+  await expect(buttonNamed(page, 'Add to a design review')).toBeVisible();
 }
 
 /** Chooses a package with one card on the open import screen, which then needs the on-demand parser. */

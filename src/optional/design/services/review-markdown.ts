@@ -52,7 +52,7 @@ export function designReviewMarkdown(
   const blocks = [
     `# Design review: ${formatSystemName(listSanitisedVersions(review, 'system', sanitiseInlineMarkdown).join(' / '))}`,
     `Last saved ${formatLocalDate(review.changedAt)} · **${formatRiskCount(summary)}.** ${describeRiskCountCaveat(summary)}${describeUnfinishedWork(summary)}`,
-    hasWritingConflict(review) ? '**This review has conflicting edits that haven’t been resolved.**' : '',
+    hasWritingConflict(review) ? '**This design review has conflicting edits that haven’t been resolved.**' : '',
     ...configs.flatMap((config) =>
       listConfigWarnings(config).map((warning) => `**${sanitiseInlineMarkdown(`${config.name}: ${warning}`)}**`),
     ),
@@ -78,7 +78,7 @@ function describeUnfinishedWork({ questions }: DesignReviewSummary): string {
   const phrases: string[] = [];
   if (unansweredCount > 0) phrases.push(formatCount(unansweredCount, 'unanswered question'));
   if (uncheckedCount > 0) phrases.push(formatCount(uncheckedCount, 'unchecked trap'));
-  return phrases.length > 0 ? ` This review is unfinished, with ${formatList(phrases)}.` : '';
+  return phrases.length > 0 ? ` This design review is unfinished, with ${formatList(phrases)}.` : '';
 }
 
 function renderRiskTable(risks: readonly ReviewRisk[], toUrl: UrlResolver): Blocks {

@@ -111,7 +111,7 @@ export function ConflictResolver({ kind, row, labels }: ConflictResolverProps) {
           label={
             Object.hasOwn(labels, field)
               ? (labels[field] ?? field)
-              : field.replace(/^(accepted|set-up|trap):.*/, 'A part of the review')
+              : field.replace(/^(accepted|set-up|trap):.*/, 'A field of the design review')
           }
           versions={listConflictingVersions(row, field)}
           cardRow={kind === 'ownCard' && isProseField(kind, field) ? row : undefined}

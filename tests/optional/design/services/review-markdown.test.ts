@@ -50,7 +50,7 @@ test('a design review is exported as Markdown, which counts the unanswered quest
   ]);
   expect(text).toBe(`# Design review: The shop
 
-Last saved 2026-03-01 · **No risks recorded.** That only means nobody has found one yet. This review is unfinished, with 1 unanswered question.
+Last saved 2026-03-01 · **No risks recorded.** That only means nobody has found one yet. This design review is unfinished, with 1 unanswered question.
 
 ## Our answers
 

@@ -25,7 +25,7 @@ export function ExportButtons({ editor, questions, isDisabled }: ExportButtonsPr
       'text/markdown',
       buildMarkdown(),
     );
-    if (isSaved) announce('Review exported.');
+    if (isSaved) announce('Design review exported.');
   };
   return (
     <>

@@ -30,7 +30,7 @@ export function ReviewConfigs({
   const askToRemove = (config: ReviewConfig): void =>
     askToConfirm({
       title: `Remove “${config.name}”?`,
-      text: 'This removes the configuration, its risks and its options from the review, here and on your other devices.',
+      text: 'This removes the configuration, its risks and its options from the design review, here and on your other devices.',
       action: 'Remove',
       onConfirm: () => remove(config),
     });
@@ -39,7 +39,7 @@ export function ReviewConfigs({
       <h3>Configurations</h3>
       {setUps.length === 0 ? (
         <p class="quiet">
-          Test your database, lock or retry settings, then choose “Add to a review” to list their risks here.
+          Test your database, lock or retry settings, then choose “Add to a design review” to list their risks here.
         </p>
       ) : (
         <Sheet tone="list">
@@ -53,7 +53,7 @@ export function ReviewConfigs({
               </div>
               <div class="ways">
                 <Button href={href(config.path)}>Open configuration</Button>
-                <Button onClick={() => askToRemove(config)}>Remove from review</Button>
+                <Button onClick={() => askToRemove(config)}>Remove configuration</Button>
               </div>
             </Disclosure>
           ))}

@@ -43,7 +43,7 @@ export function ReviewForm({ initialRow, model, questions }: ReviewFormProps) {
         void editor.save();
       }}
     >
-      <h2 tabIndex={-1}>{editor.text('system').trim() || 'New review'}</h2>
+      <h2 tabIndex={-1}>{editor.text('system').trim() || 'New design review'}</h2>
       <StorageNotice error={editor.error} onRetry={() => void editor.retry().then(model.retry)} />
       <ConflictResolver
         kind="designReview"

@@ -35,7 +35,7 @@ export function SavedReviews({ reviews, model, questions }: SavedReviewsProps) {
   const askToRemove = (review: WritingRow): void =>
     askToConfirm({
       title: `Delete ${formatReviewName(review)}?`,
-      text: 'This deletes the review and its answers, here and on your other devices.',
+      text: 'This deletes the design review and its answers, here and on your other devices.',
       action: 'Delete',
       onConfirm: () => void remove(review),
     });
@@ -45,7 +45,7 @@ export function SavedReviews({ reviews, model, questions }: SavedReviewsProps) {
         Your design reviews
       </h2>
       {reviews.length === 0 ? (
-        <EmptyState title="No reviews yet">
+        <EmptyState title="No design reviews yet">
           Pick a system you run or have to approve, and work through the course’s questions.
         </EmptyState>
       ) : (
@@ -69,7 +69,7 @@ export function SavedReviews({ reviews, model, questions }: SavedReviewsProps) {
       )}
       <Footer>
         <Button variant="go" onClick={model.startNewReview}>
-          New review
+          New design review
         </Button>
       </Footer>
       {confirmDialog}

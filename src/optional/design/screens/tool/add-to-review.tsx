@@ -40,7 +40,7 @@ export function AddToReview({ design, setUp, report }: AddToReviewProps) {
   const savedConfig = isOpen ? buildSavedDesignConfig(design, setUp, report) : null;
   return (
     <>
-      <Button onClick={() => setOpen(true)}>Add to a review</Button>
+      <Button onClick={() => setOpen(true)}>Add to a design review</Button>
       <Dialog title="Add to a design review" isOpen={isOpen} onClose={() => setOpen(false)}>
         {savedConfig ? (
           <ReviewPicker savedConfig={savedConfig} />
@@ -108,12 +108,12 @@ function ReviewPicker({ savedConfig }: { readonly savedConfig: SavedDesignConfig
       <StorageNotice error={error} onRetry={() => void retry()} />
       <p ref={messageRef}>
         {chosenReview?.isSaved
-          ? 'The configuration is in the review, along with its risks and options.'
-          : 'A review lists these risks and your options, so you can decide which risks to accept and export the result for a design document.'}
+          ? 'The configuration is in the design review, along with its risks and options.'
+          : 'A design review lists these risks and your options, so you can decide which risks to accept and export the result for a design document.'}
       </p>
       {chosenReview?.isSaved ? (
         <Button variant="go" href={href(designReviewPath(chosenReview.key))}>
-          Open the review
+          Open the design review
         </Button>
       ) : (
         reviews && (
@@ -130,7 +130,7 @@ function ReviewPicker({ savedConfig }: { readonly savedConfig: SavedDesignConfig
               <p class="quiet">This replaces the earlier findings, so you’ll need to accept any changed risks again.</p>
             )}
             <Button variant="go" onClick={() => void addToReview()}>
-              A new review
+              A new design review
             </Button>
           </div>
         )

@@ -19,8 +19,8 @@ export function ReplaceConfigChoice({ newConfig, oldConfigs, onChoose }: Replace
   return (
     <>
       <p ref={questionRef}>
-        This review already has “{newConfig.title}” with other settings. Replacing a configuration removes its risks,
-        including any that you’ve accepted. If you keep it, they’re counted too.
+        This design review already has “{newConfig.title}” with other settings. Replacing a configuration removes its
+        risks, including any that you’ve accepted. If you keep it, they’re counted too.
       </p>
       {oldConfigs.map((config) => {
         const differences = config.settings.filter((setting) => !newConfig.settings.includes(setting));
@@ -28,7 +28,7 @@ export function ReplaceConfigChoice({ newConfig, oldConfigs, onChoose }: Replace
           <div key={config.field} class="stack tight">
             {differences.length > 0 && (
               <p class="quiet">
-                <TextWithCode text={`In the review: ${differences.join('; ')}.`} />
+                <TextWithCode text={`In the design review: ${differences.join('; ')}.`} />
               </p>
             )}
             <Button onClick={() => onChoose(config)}>Replace “{config.name}”</Button>

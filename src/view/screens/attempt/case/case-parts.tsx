@@ -101,7 +101,7 @@ export const Assumptions = ({ lines }: { readonly lines: readonly string[] }): V
 
 export const ReviewComment = ({ item, id }: { readonly item: CaseItem; readonly id: string }): VNode => (
   <section class={`stack tight ${styles.quote}`} id={id}>
-    <h2 class="kicker">What you could write in the review</h2>
+    <h2 class="kicker">What you could write in a design review</h2>
     <Prose as="p" text={item.comment} />
   </section>
 );

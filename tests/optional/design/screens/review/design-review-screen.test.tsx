@@ -81,12 +81,12 @@ const setUpWorkedExample = (skippedCount = 0) => {
 test('a link opens a worked example instead of a review, with each answer below its question', async () => {
   const { container } = await renderScreen(designReviewScreen, {}, setUpWorkedExample());
   const example = container.querySelector('#harbour-desk details') as HTMLDetailsElement;
-  await screen.findByText('No reviews yet');
+  await screen.findByText('No design reviews yet');
   await waitFor(() => expect(example.open).toBe(true));
   const answer = within(example).getByRole('heading', { name: '2. what-if-night?', hidden: true }).nextElementSibling;
   expect(answer?.textContent).toMatch(/^Answer 2/);
   expect(within(example).getByText('The Harbour Book!')).toBeTruthy();
-  fireEvent.click(getButton('New review'));
+  fireEvent.click(getButton('New design review'));
   await findSystemField();
   expect(screen.queryByText('A harbour desk')).toBeNull();
 });
@@ -134,7 +134,7 @@ test('a second review does not change the first one', async () => {
   const services = fakeServices();
   await saveReview(services, 'r1', 'Checkout');
   await renderDesignReview(services);
-  fireEvent.click(await screen.findByRole('button', { name: 'New review' }));
+  fireEvent.click(await screen.findByRole('button', { name: 'New design review' }));
   typeInto(await findSystemField(), 'Search');
   fireEvent.blur(await findSystemField());
   await expect.poll(() => readSavedReviews(services)).toContainEqual({ system: 'Search' });
@@ -150,7 +150,7 @@ test('a review is deleted only after the learner has confirmed it', async () => 
   expect(await readSavedReviews(services)).toHaveLength(1);
   fireEvent.click(getButton('Delete Checkout'));
   fireEvent.click(await screen.findByRole('button', { name: 'Delete' }));
-  expect(await screen.findByText('No reviews yet')).toBeTruthy();
+  expect(await screen.findByText('No design reviews yet')).toBeTruthy();
   expect(await readSavedReviews(services)).toHaveLength(0);
 });
 
@@ -229,9 +229,9 @@ test('removing a configuration from a review asks first', async () => {
   await services.progress.append(buildTextsWrittenEvents('designReview', [edit], 'v1'), services.clock.now());
   history.replaceState(null, '', '/questions/review/?review=shop');
   await renderDesignReview(services);
-  fireEvent.click(await screen.findByRole('button', { name: 'Remove from review' }));
+  fireEvent.click(await screen.findByRole('button', { name: 'Remove configuration' }));
   fireEvent.click(getButton('Cancel'));
-  fireEvent.click(getButton('Remove from review'));
+  fireEvent.click(getButton('Remove configuration'));
   fireEvent.click(getButton('Remove'));
   await waitFor(async () => expect(await readSavedReviews(services)).toEqual([{ system: 'Shop', 'set-up:a': '' }]));
 });

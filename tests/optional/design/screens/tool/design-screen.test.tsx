@@ -44,8 +44,8 @@ const getAnnouncement = () => screen.getByRole('status').textContent;
 /** Adds the open configuration to a new design review, and returns that review's Markdown export. */
 async function exportAsNewReview({ progress }: FakeServices): Promise<string> {
   await findOpenComparisonText();
-  await press('Add to a review', 'A new review');
-  await screen.findByRole('link', { name: 'Open the review' });
+  await press('Add to a design review', 'A new design review');
+  await screen.findByRole('link', { name: 'Open the design review' });
   const [review] = await unwrapValue(progress.rows('designReview'));
   return designReviewMarkdown(review!, [], (path) => path);
 }
@@ -113,10 +113,10 @@ test.each([
     cleanup();
     await renderDesign('retry', fragment, services);
     await findOpenComparisonText();
-    for (const name of ['Add to a review', ...buttonNames]) await clickFirstButton(name);
-    await screen.findByRole('link', { name: 'Open the review' });
+    for (const name of ['Add to a design review', ...buttonNames]) await clickFirstButton(name);
+    await screen.findByRole('link', { name: 'Open the design review' });
   };
-  await addToReview(NO_KEY_FRAGMENT, 'A new review');
+  await addToReview(NO_KEY_FRAGMENT, 'A new design review');
   await addToReview('key=same&saved=after&v=1', /^Unnamed system \(A retried call\) ?, edited today/, choice);
   const configs = (await unwrapValue(services.progress.rows('designReview'))).flatMap(parseSavedConfigs);
   expect(configs).toHaveLength(configCount);
@@ -273,7 +273,7 @@ test('a verdict, its review and its export all mention the data losses that the 
   expect(await exportAsNewReview(services)).toMatch(lossPattern);
   expect(getVerdictText()).toMatch(/Outside the model|the model can’t see/);
   screen.getByText(lossPattern);
-  history.replaceState(null, '', screen.getByRole<HTMLAnchorElement>('link', { name: 'Open the review' }).href);
+  history.replaceState(null, '', screen.getByRole<HTMLAnchorElement>('link', { name: 'Open the design review' }).href);
   cleanup();
   await renderScreen(designReviewScreen, {}, services);
   expect((await screen.findByRole('region', { name: 'Risks' })).textContent).toMatch(lossPattern);
