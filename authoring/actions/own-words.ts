@@ -20,5 +20,5 @@ export const ownWordsAuthoring: ActionAuthoring<StepActionOf<'own-words'>, never
     card: 'wait-for-the-tide',
   },
   wrongAnswers: null,
-  enter: (driver) => driver.press('Show a model answer'),
+  enter: (driver) => driver.press('Compare my answer'),
 };

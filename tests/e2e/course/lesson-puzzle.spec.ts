@@ -28,7 +28,7 @@ test('a learner makes a wrong move on the first board, undoes it, and goes from 
   const puzzleLink = page.locator('a[href*="/puzzles/charged-or-not/"]');
   await puzzleLink.click();
   await expect(page.getByText(/The section already covered round 1/).first()).toBeVisible();
-  await page.getByRole('link', { name: /Lesson/ }).click();
+  await page.getByRole('link', { name: /Section/ }).click();
   await expect(puzzleLink).toBeVisible();
 });
 

@@ -155,9 +155,11 @@ export async function showAnswer(page: Page): Promise<void> {
 export const waitForReadingTime = (page: Page): Promise<void> => page.waitForTimeout(MIN_READING_MS);
 
 export const gradeButton = (page: Page, grade: GradeName): Locator =>
-  page.getByRole('group', { name: 'How well did you know it?' }).getByRole('button', { name: new RegExp(`^${grade}`) });
+  page.getByRole('group', { name: /^How well did you/ }).getByRole('button', { name: new RegExp(`^${grade}`) });
 
-const modelAnswerButton = (page: Page): Locator => page.getByRole('button', { name: 'Compare my answer' });
+/** These helpers also drive the last release, so they accept its labels too. */
+const modelAnswerButton = (page: Page): Locator =>
+  page.getByRole('button', { name: /^(Compare my answer|Show a model answer)$/ });
 
 /**
  * Reveals the answer, grades the card, waits until the grade is saved, and puts off any prompt that follows. If this fails, the assertion message shows
@@ -171,7 +173,7 @@ export async function gradeCard(page: Page, grade: GradeName): Promise<void> {
   expect(await clickAndReadTarget(gradeButton(page, grade)), 'the button that the click has reached').toContain(grade);
   await expect(reviewCounter(page), 'the app has accepted the grade').not.toHaveText(counterBefore);
   // After the last card, the counter disappears immediately, so only the summary shows that the grade has been saved.
-  const summary = page.locator(':focus', { hasText: /^You (knew|practised)/ });
+  const summary = page.locator(':focus', { hasText: /^You (remembered|knew|practised)/ });
   const nextCard = reviewCounter(page).filter({ hasText: /^\d+ of/ });
   await expect(nextCard.or(summary).or(modelAnswerButton(page))).toBeVisible();
   if (await modelAnswerButton(page).isVisible()) await page.getByRole('button', { name: 'Not today' }).click();

@@ -50,5 +50,5 @@ test('Not today works if it’s tapped before the app has started', async ({ pag
   await page.goto('', { waitUntil: 'domcontentloaded' });
   await notTodayButton(page).tap();
   startApp();
-  await expect(practiceRow(page)).toContainText('Not today');
+  await expect(practiceRow(page).getByRole('link')).toContainText('Not today');
 });

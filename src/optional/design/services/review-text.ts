@@ -13,7 +13,7 @@ const SEARCH_NOTE =
   'Fault counts only hold in a small model, and the search doesn’t try every kind of fault for every risk.';
 
 const OUT_OF_DATE_WARNING =
-  'These findings are out of date, because the model or its warnings have since been corrected. Risks may be missing, or take fewer faults, so open the configuration and add it to the review again.';
+  'These findings are out of date, because the model or its warnings have since been corrected. Risks may be missing, or take fewer faults, so open the configuration and add it to the design review again.';
 
 const riskKindLabels: Readonly<Record<RiskKind, string>> = {
   outOfDate: 'Out of date',

@@ -33,7 +33,7 @@ export function GradeButtons({ due, onGrade, isDisabled = false }: GradeButtonsP
   const showsShortcuts = shortcutsEnabled.value;
   useShortcuts(createDigitShortcuts(GRADE_PAIRS.flat(), ({ grade }) => onGrade(grade)));
   return (
-    <div class={`buttons ${styles.grades}`} data-whole role="group" aria-label="How well did you know it?">
+    <div class={`buttons ${styles.grades}`} data-whole role="group" aria-label="How well did you remember it?">
       {GRADE_PAIRS.map((pair, index) => (
         <div key={index} class={styles.pair}>
           {pair.map(({ grade, label, key }) => (

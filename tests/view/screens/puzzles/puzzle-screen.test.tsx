@@ -941,7 +941,7 @@ describe('a player who has read the puzzle’s section', () => {
     await predictAndStart();
     await solveFirstRound();
     expect(await findLinkPath(/^Continue the course/)).toBe(`/check/${module}/`);
-    expect(await findLinkPath(/Lesson/)).toBe(`/learn/${module}/${section}/#summary`);
+    expect(await findLinkPath(/Section/)).toBe(`/learn/${module}/${section}/#summary`);
     expect(getButton('Next round')).toBeTruthy();
   });
 
