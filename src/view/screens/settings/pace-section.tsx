@@ -37,7 +37,7 @@ export function PaceSection({ model, settings }: { readonly model: SettingsModel
           note={
             collection?.settings.hasSetNewCards
               ? 'That limits the course’s cards and your own.'
-              : 'That only limits your own cards. If you change it, it limits the course’s too.'
+              : 'Until you change it, that only limits your own cards.'
           }
           {...field('newCardsPerDay')}
         />
