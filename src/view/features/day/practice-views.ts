@@ -23,7 +23,7 @@ interface PracticeView<Entry extends Practice> {
   describeDone(
     practice: Entry,
     day: DayOverview,
-  ): { note: string; path: string; failedScore?: number; advice?: string };
+  ): { title?: string; note: string; path: string; failedScore?: number; advice?: string };
   /** Returns a ring, or the name of one of the course's drawings. */
   illustrate(practice: Entry): ProgressRingProps | string;
 }
@@ -44,10 +44,10 @@ export const practiceViews: { readonly [Kind in Practice['kind']]: PracticeView<
     describeDone: ({ module }, day) => {
       const result = findLastCheckResult(module, day.rows);
       const summary = day.modules.find(({ id }) => id === module);
-      const path = `/check/${module}/`;
-      if (day.rows.passed.has(module) || !result || !summary) return { note: 'Passed', path };
+      const check = { title: `Check ${module}`, path: `/check/${module}/` };
+      if (day.rows.passed.has(module) || !result || !summary) return { ...check, note: 'Passed' };
       const note = `Not passed · ${formatScore(result)}`;
-      return { note, path, failedScore: result.right, advice: describeRetake(summary, day) };
+      return { ...check, note, failedScore: result.right, advice: describeRetake(summary, day) };
     },
     illustrate: ({ lastScore: { right, of } }) => ({
       nodes: Array.from({ length: of }, (_, index) => ({ isLit: index < right })),

@@ -57,7 +57,7 @@ function buildPracticeDoneRow(handled: readonly Practice[], day: DayOverview): T
   const { advice, ...done } = describeDone(practice);
   const others = finished.filter((other) => other !== practice);
   const note = done.note + formatOtherWork('plus', others) + (advice ? `. ${advice}` : '');
-  return { ...done, title, note, minutes: 0, isDone: true };
+  return { title, ...done, note, minutes: 0, isDone: true };
 }
 
 /** Describes today's finished steps. The row is named after a failed check, so that it isn't hidden, or else the first. */
