@@ -92,9 +92,9 @@ async function answerDrill(page: Page): Promise<void> {
   await clickButton(page, 'Submit');
 }
 
-/** Two days ago, the learner got one card from each drill family correct on the first try. */
+/** A week ago, the learner got one card from each drill family correct on the first try. */
 export const studyDrilledCards: NonNullable<ScreenshotScene['study']> = async (learner, { bank }) => {
-  learner.goTo(2);
+  learner.goTo(7);
   for (const card of bank.drills.map(({ cards }) => cards[0])) {
     await learner.append({ kind: 'cardReset', card });
     await learner.grade(card, bank.cardMajors[card] ?? 1, 'review', 'good');
@@ -114,7 +114,7 @@ const missQuestionYesterday: NonNullable<ScreenshotScene['study']> = async (lear
 /** The learner has started up to 200 core cards, and has time to review them all today. */
 const startManyCards: NonNullable<ScreenshotScene['study']> = async (learner, { content }) => {
   const { cards } = await content.deck();
-  learner.goTo(2);
+  learner.goTo(7);
   for (const card of cards.filter(({ isDeeper }) => !isDeeper).slice(0, 200)) {
     await learner.append({ kind: 'cardReset', card: card.id });
     await learner.grade(card.id, getMajorRevision(card), 'review', 'hard');
@@ -179,7 +179,7 @@ export const practiceScenes: readonly ScreenshotScene[] = [
     path: 'review/',
     study: async (learner, { content }) => {
       const card = (await content.deck()).cards.find(({ id }) => id === 'raft-does-not-order-the-writes');
-      learner.goTo(2);
+      learner.goTo(7);
       if (card) await learner.grade(card.id, getMajorRevision(card), 'review', 'good');
     },
     act: async (page) => {

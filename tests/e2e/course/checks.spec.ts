@@ -199,7 +199,7 @@ test('a learner fails a check, works through the mistakes, reviews them the next
   await takeCheck(page, '5.1');
   await open(page, '');
   await expect(page.getByRole('list', { name: 'Your day' }).locator('a[href*="/learn/5.2/"]')).toBeVisible();
-  await expect(page.locator('main a[href*="/check/5.1/"]')).toHaveCount(0);
+  await expect(page.locator('main a[href*="/check/5.1/"]')).toHaveText(/Passed/);
 });
 
 test('the list of missed questions keeps its scroll position, names a twin’s idea, and links to the step that teaches it', async ({

@@ -16,7 +16,7 @@ import { fixCheckSeed } from '#tests/e2e/support/fixed-seed.ts';
 import { answerOpeningQuestion, waitForSection, sectionSavedIndicator } from './learner.ts';
 
 const MAIN_BUTTON_SELECTOR = `main .${createClassNameGenerator(repositoryRoot, false)('go', join(repositoryRoot, 'src/view/ui/controls/button.module.css'))}`;
-/** The learner fails this check once, and it comes back once only checks are left. */
+/** The learner fails this check once, and it comes back as practice. */
 export const FAILED_CHECK_PATH = '/check/5.1/';
 const MAX_PRESSES_PER_PAGE = 150;
 

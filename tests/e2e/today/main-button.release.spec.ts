@@ -20,9 +20,9 @@ test('the main button ends every day of the course and the month after, skips op
   test.slow();
   const journey = await studyFirstDay(page);
   const coursePages = listCoursePages().toSpliced(-1, 0, CLOSING_SECTION_PATH);
-  const expectedPages = [...coursePages.toSpliced(1, 0, '/minutes/'), FAILED_CHECK_PATH];
+  const expectedPages = coursePages.toSpliced(1, 0, '/minutes/');
   for (let day = 1, daysAfterCourse = 0; daysAfterCourse < DAYS_AFTER_COURSE; day++) {
-    if (journey.pages.filter((path) => path === FAILED_CHECK_PATH).length > 1) daysAfterCourse++;
+    if (journey.pages.includes(coursePages.at(-1)!)) daysAfterCourse++;
     expect(day - daysAfterCourse).toBeLessThan(expectedPages.length);
     await page.clock.setFixedTime(morningAfter(day));
     await open(page, '');
@@ -35,7 +35,10 @@ test('the main button ends every day of the course and the month after, skips op
   expect(new Set(journey.practice.map((path) => path.split('/')[1]))).toEqual(
     new Set(['quiz', 'puzzles', 'questions', 'exam']),
   );
-  expect(journey.pages.filter((path) => path !== '/review/')).toEqual(expectedPages);
+  const pages = journey.pages.filter((path) => path !== '/review/');
+  const retakeIndex = pages.lastIndexOf(FAILED_CHECK_PATH);
+  expect(pages.toSpliced(retakeIndex, 1)).toEqual(expectedPages);
+  expect(retakeIndex).toBeLessThan(pages.indexOf('/check/5.2/'));
   const sectionsWithPuzzle = readCourseModules()
     .map(({ id }) => readModuleContent(id))
     .flatMap(({ sections, practice }) =>
