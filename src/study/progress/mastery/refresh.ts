@@ -2,10 +2,9 @@
 import type { DeckCard } from '#content/compiled.ts';
 import { isOftenMissed } from '#study/progress/memory/often-missed.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
+import { MAX_DAYS_OVERDUE } from '#study/scheduling/remembered-spans.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { isCardStarted } from './cards-part.ts';
-
-export const MAX_DAYS_OVERDUE = 14;
 
 /**
  * Lists a concept's cards that are often missed or long overdue, if they're at least half of its started cards.

@@ -45,6 +45,7 @@ const startedRow: CardRow = {
   daysKnown: 1,
   isMissedOnLastDay: false,
   firstAnswers: [],
+  rememberedSpans: [],
   isSureAndWrong: false,
   isSuspended: false,
   buriedUntil: null,
