@@ -56,7 +56,7 @@ test('a link to the deadline setting expands it, and a skipped section links to 
   page,
 }) => {
   await open(page, 'learn/5.1/');
-  await page.getByText('Cards and printing').tap();
+  await page.getByText('About this module').tap();
   await page.getByRole('link', { name: 'Set a deadline' }).tap();
   await expect(page.locator('#deadline input[type=date]')).toBeInViewport();
   await open(page, 'learn/5.1/slow-or-dead/');

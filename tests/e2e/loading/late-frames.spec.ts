@@ -32,7 +32,7 @@ for (const { title, from, link } of [
   test(`${title}: a card that is ready before the first frame keeps the focus`, async ({ page, site }) => {
     await seedStudiedWeeks(page, site.url);
     await open(page, from);
-    if (title === 'Cram') await page.getByText('Cards and printing').click();
+    if (title === 'Cram') await page.getByText('About this module').click();
     await followWithoutFrames(page.getByRole('link', { name: link }));
     const question = await focusedCardSide(page).innerText();
     await resumeFrames(page, title);

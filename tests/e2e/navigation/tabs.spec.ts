@@ -63,7 +63,7 @@ test('a URL fragment expands its target, and a citation shows its collapsed sour
     await expect(page.locator(`[id="${path.split('#')[1]}"]`), path).toBeInViewport();
   }
   await open(page, 'learn/5.2/');
-  await page.locator('summary', { hasText: 'Myths and surprises' }).tap();
+  await page.locator('summary', { hasText: 'About this module' }).tap();
   await page
     .getByRole('link', { name: /^Source \d/ })
     .first()

@@ -22,7 +22,7 @@ test('a learner with an interview tomorrow crams a module, adds cards and review
   await context.setOffline(true);
 
   await test.step('they cram a module that they haven’t read, and a missed card comes back', async () => {
-    await page.getByText('Cards and printing').tap();
+    await page.getByText('About this module').tap();
     await page.getByRole('link', { name: 'Cram this module' }).tap();
     await expect(page.getByText(`0 of ${coreCardCount} known`)).toBeVisible();
     const missedQuestion = await focusedCardSide(page).textContent();

@@ -9,7 +9,6 @@ import { getReviewQueue } from '#study/planner/review.ts';
 import { listUnstartedCourseCards } from '#study/planner/new-cards.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import { createConceptModel } from '#view/screens/concepts/concept-model.ts';
-import { learnScreen } from '#view/screens/learn/learn-screen.tsx';
 import { moduleScreen } from '#view/screens/module/module-screen.tsx';
 import { loadMixedQuiz } from '#view/screens/attempt/quiz/load-assessment.ts';
 import { loadNewQuestion } from '#view/screens/review/load-questions.ts';
@@ -136,29 +135,20 @@ const findLinkEndingIn = (note: string) =>
   screen.findByRole('link', { name: (name) => name.replaceAll(/\s+/g, ' ').replaceAll(/ ?· /g, ' · ').endsWith(note) });
 
 test.each([
-  ['read', 'summary', sectionReadEvents],
-  ['known', 'summary', sectionSkippedEvents],
-  ['known', 'extra-steps', checkPassedEvents],
+  ['read', '#summary', sectionReadEvents],
+  ['skipped', '#summary', sectionSkippedEvents],
+  ['covered by a check', '', checkPassedEvents],
 ])(
-  'a section that’s %s shows its number of unplayed steps in the list, and links to #%s',
-  async (status, fragment, events) => {
+  'a section that’s %s is ticked, and links to “%s” while it has unplayed steps',
+  async (_status, fragment, events) => {
+    const readLinkPath = async () => (await findLinkEndingIn('done')).getAttribute('href');
     await renderScreen(moduleScreen, { module: '9.1' }, services);
-    const findLinkPath = async (note: string) => (await findLinkEndingIn(note)).getAttribute('href');
-    expect(screen.queryByText(/extra step/)).toBeNull();
     await appendEvents(...events);
-    expect(await findLinkPath(`${status} · go deeper: 3 steps`)).toBe(`/learn/9.1/two-harbours/#${fragment}`);
-    await appendEvents(...otherExtraStepEvents);
-    await findLinkEndingIn(`${status} · go deeper: 1 step`);
-    await appendEvents(firstExtraStepEvent);
-    expect(await findLinkPath(status)).toBe('/learn/9.1/two-harbours/');
+    await expect.poll(readLinkPath).toBe(`/learn/9.1/two-harbours/${fragment}`);
+    await appendEvents(...otherExtraStepEvents, firstExtraStepEvent);
+    await expect.poll(readLinkPath).toBe('/learn/9.1/two-harbours/');
   },
 );
-
-test('the Learn screen also counts a section’s unplayed steps', async () => {
-  await appendEvents(...sectionReadEvents);
-  await renderScreen(learnScreen, {}, services);
-  expect(await findLinkEndingIn('read · go deeper: 3 steps')).toBeTruthy();
-});
 
 test('a section is in progress once its first step is answered, but not if an older version has only opened it', async () => {
   await appendEvents({ kind: 'sectionReached', ...sectionFields, screen: 0, step: 'how-many', stepIndex: 0 });

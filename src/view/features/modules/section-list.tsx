@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
-import { formatCount } from '#base/plural.ts';
 import type { Drawings, ModuleSummary, SectionSummary } from '#content/compiled.ts';
+import { SUMMARY_ID } from '#content/lessons/summary.ts';
 import type { ModuleState } from '#study/progress/course/module-state.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
@@ -87,8 +87,8 @@ export const DeeperSections = (listProps: SectionListProps) => (
 interface Entry {
   readonly path: string;
   readonly title: string;
-  readonly note: string;
-  readonly extraNote?: string | undefined;
+  /** A finished section has none, because its tick is enough. */
+  readonly note: string | undefined;
   readonly picture: ComponentChildren;
   readonly isFinished: boolean;
 }
@@ -98,27 +98,18 @@ function createSectionEntry(
   { module, statuses, extras, drawings }: SectionListProps,
 ): Entry {
   const status = statuses.get(id) ?? 'new';
-  const extraSteps = extras.get(id);
-  const statusLabel = { new: `${minutes} min`, open: 'in progress', read: 'read', known: 'known' }[status];
+  const isFinished = isSectionDone(status);
+  const note = status === 'open' ? 'in progress' : `${minutes} min`;
   return {
-    path: `/learn/${module.id}/${id}/${extraSteps ? `#${extraSteps.fragment}` : ''}`,
+    path: `/learn/${module.id}/${id}/${extras.has(id) ? `#${SUMMARY_ID}` : ''}`,
     title,
-    note: statusLabel,
-    extraNote: extraSteps && ` · go deeper: ${formatCount(extraSteps.count, 'step')}`,
+    note: isFinished ? undefined : note,
     picture: <DrawingView drawing={drawings[`section:${id}`]} isDecorative />,
-    isFinished: isSectionDone(status),
+    isFinished,
   };
 }
 
-const EntryLink = ({
-  path,
-  title,
-  note,
-  extraNote,
-  picture,
-  isFinished,
-  isNext,
-}: Entry & { readonly isNext: boolean }) => (
+const EntryLink = ({ path, title, note, picture, isFinished, isNext }: Entry & { readonly isNext: boolean }) => (
   <a class={styles.step} href={href(path)} data-next={isNext || undefined}>
     <span class={styles.thumbnail}>{picture}</span>
     <span class={styles.words}>
@@ -128,10 +119,7 @@ const EntryLink = ({
       </span>
       <span class={isNext ? 'kicker' : 'quiet'}>
         {isFinished && <Icon name="check" />}
-        <span>
-          {isNext ? `Next · ${note}` : note}
-          {extraNote && <span class={styles.extra}>{extraNote}</span>}
-        </span>
+        {note ? <span>{isNext ? `Next · ${note}` : note}</span> : <span class="hidden-text">done</span>}
       </span>
     </span>
   </a>

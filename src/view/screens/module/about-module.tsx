@@ -3,6 +3,8 @@ import type { Source } from '#content/reference/source.ts';
 import type { Module } from '#content/track.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { href } from '#device/services/browser/navigation-service.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { SourceList } from '#view/ui/text/source-list.tsx';
 import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
 import { FurtherReading } from '#view/features/reading/further-reading.tsx';
@@ -17,19 +19,15 @@ interface AboutModuleProps {
   readonly conceptNames: Readonly<Record<string, string>>;
 }
 
-/** The module's supporting text, in three collapsible rows: an overview, points to remember, and further reading. */
+/** The module's cards and supporting text, in one collapsible row. */
 export function AboutModule({ content, sources, conceptNames }: AboutModuleProps) {
   const { module, summary } = content;
   const isWritten = module.status === 'complete';
-  const { openingCase, takeaways = [], mistakes = [], didYouKnow = [] } = module;
-  // The takeaways are left out if the module has a revision sheet.
-  const toRemember = [...(summary.hasRevisionSheet ? [] : takeaways), ...mistakes, ...didYouKnow];
-  const hasFurtherReading = isWritten && Boolean(module.furtherReading?.length);
   return (
     <RowList>
-      {(module.objectives.length + summary.keyConcepts.length > 0 || openingCase) && (
-        <CollapsibleRow title="Overview">
-          <BulletList title="What you’ll learn" texts={module.objectives} />
+      <CollapsibleRow title="About this module">
+        <BulletList title="What you’ll learn" texts={module.objectives} />
+        {summary.keyConcepts.length > 0 && (
           <ul class="chips" aria-label="Key concepts" data-print="no">
             {summary.keyConcepts.map((conceptId) => (
               <li key={conceptId}>
@@ -37,35 +35,48 @@ export function AboutModule({ content, sources, conceptNames }: AboutModuleProps
               </li>
             ))}
           </ul>
-          {isWritten && openingCase && (
-            // If the first section is an article, it already starts with the case study's frames, so don't print them
-            // twice.
-            <div class="stack loose" data-print={openingCase.frames && summary.sections[0]?.isText ? 'no' : undefined}>
-              <h3>Case study: {openingCase.title}</h3>
-              <CaseStudyText openingCase={openingCase} />
-            </div>
-          )}
-        </CollapsibleRow>
-      )}
-      {isWritten && toRemember.length > 0 && (
-        <CollapsibleRow title={summary.hasRevisionSheet ? 'Myths and surprises' : 'What to remember'}>
-          {!summary.hasRevisionSheet && <BulletList title="Key takeaways" texts={takeaways} />}
-          <Mistakes mistakes={mistakes} />
-          <BulletList title="Did you know?" texts={didYouKnow} />
-        </CollapsibleRow>
-      )}
-      {(hasFurtherReading || sources.length > 0) && (
-        <CollapsibleRow title="Further reading and sources">
-          {hasFurtherReading && <FurtherReading readings={module.furtherReading ?? []} sources={content.sources} />}
-          {sources.length > 0 && (
-            <>
-              <h3>Sources</h3>
-              <SourceList sources={sources} />
-            </>
-          )}
-        </CollapsibleRow>
-      )}
+        )}
+        <div class="stack" data-print="no">
+          <div class="lines">
+            <LinkRow href={href(`/cards/?module=${module.id}`)}>This module’s cards</LinkRow>
+            <LinkRow href={href(`/cards/cram/?module=${module.id}`)}>Cram this module</LinkRow>
+            <LinkRow href={href('/you/settings/#deadline')}>Set a deadline</LinkRow>
+          </div>
+          {isWritten && <Button onClick={() => print()}>Print this module</Button>}
+        </div>
+        {isWritten && <Background content={content} />}
+        {sources.length > 0 && (
+          <>
+            <h3>Sources</h3>
+            <SourceList sources={sources} />
+          </>
+        )}
+      </CollapsibleRow>
     </RowList>
+  );
+}
+
+function Background({ content: { module, summary, sources } }: Pick<AboutModuleProps, 'content'>) {
+  const { openingCase, takeaways = [], mistakes = [], didYouKnow = [], furtherReading = [] } = module;
+  return (
+    <>
+      {openingCase && (
+        // If the first section is an article, it already starts with the case study's frames, so don't print them twice.
+        <div class="stack loose" data-print={openingCase.frames && summary.sections[0]?.isText ? 'no' : undefined}>
+          <h3>Case study: {openingCase.title}</h3>
+          <CaseStudyText openingCase={openingCase} />
+        </div>
+      )}
+      {!summary.hasRevisionSheet && <BulletList title="Key takeaways" texts={takeaways} />}
+      <Mistakes mistakes={mistakes} />
+      <BulletList title="Did you know?" texts={didYouKnow} />
+      {furtherReading.length > 0 && (
+        <>
+          <h3>Further reading</h3>
+          <FurtherReading readings={furtherReading} sources={sources} />
+        </>
+      )}
+    </>
   );
 }
 

@@ -1,5 +1,5 @@
 import { formatCount } from '#base/plural.ts';
-import type { Drawings, ModuleContent, ModuleSummary } from '#content/compiled.ts';
+import type { Drawings, ModuleContent } from '#content/compiled.ts';
 import type { Source } from '#content/reference/source.ts';
 import type { Module } from '#content/track.ts';
 import { computeModuleState, type ModuleState } from '#study/progress/course/module-state.ts';
@@ -134,7 +134,6 @@ function ModuleView({ data }: { readonly data: ModuleData }) {
         )}
         <div class={styles.more}>
           <AboutModule content={content} sources={sources} conceptNames={data.conceptNames} />
-          <ModuleTools module={module} />
         </div>
         {isWritten && (
           <div class={styles.foot}>
@@ -181,23 +180,5 @@ function renderCheckPromptText(checkUrl: string, state: ModuleState | undefined)
     <>
       Know this already? <a href={checkUrl}>Take the check first</a>, and skip the module if you pass.
     </>
-  );
-}
-
-/** Links to the module's cards and the deadline setting, and a print button. */
-function ModuleTools({ module: { id, status } }: { readonly module: ModuleSummary }) {
-  return (
-    <div data-print="no">
-      <RowList>
-        <CollapsibleRow title="Cards and printing">
-          <div class="lines">
-            <LinkRow href={href(`/cards/?module=${id}`)}>This module’s cards</LinkRow>
-            <LinkRow href={href(`/cards/cram/?module=${id}`)}>Cram this module</LinkRow>
-            <LinkRow href={href('/you/settings/#deadline')}>Set a deadline</LinkRow>
-          </div>
-          {status === 'complete' && <Button onClick={() => print()}>Print this module</Button>}
-        </CollapsibleRow>
-      </RowList>
-    </div>
   );
 }

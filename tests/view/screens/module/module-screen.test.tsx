@@ -17,16 +17,22 @@ test('there’s no page for an unknown module', async () => {
   expect(await moduleScreen.load({ module: '9.9' }, fixtureContent())).toBeUndefined();
 });
 
-test('the page says what the learner will learn, and groups everything but the sections into collapsibles', async () => {
+test('the page says what the learner will learn, and groups everything but the sections into one fold', async () => {
   await renderModule();
   expect(screen.getByRole('heading', { level: 1, name: '9.1 Crossing' })).toBeTruthy();
   const listHeadings = (details: Element) =>
     [...details.querySelectorAll('h2, h3')].map(({ textContent }) => textContent);
   expect([...document.querySelectorAll('details')].map(listHeadings)).toEqual([
-    ['Overview', 'What you’ll learn', 'Case study: A ferry in fog'],
-    ['What to remember', 'Key takeaways', 'Common misconceptions', 'Did you know?'],
-    ['Further reading and sources', 'Sources'],
-    ['Cards and printing'],
+    [
+      'About this module',
+      'What you’ll learn',
+      'Case study: A ferry in fog',
+      'Key takeaways',
+      'Common misconceptions',
+      'Did you know?',
+      'Further reading',
+      'Sources',
+    ],
   ]);
   expect(screen.getByRole('link', { name: 'Crossing' }).getAttribute('href')).toBe('/concepts/crossing/');
 });
@@ -55,13 +61,13 @@ test('the main button leads to the first unread section, even if the log can’t
   );
 });
 
-test('each section shows whether it’s in progress or read, and the check comes after the last one', async () => {
+test('each section shows whether it’s in progress or done, and the check comes after the last one', async () => {
   const services = await renderModule();
   await appendEvents(services, { kind: 'sectionReached', section: 'two-harbours', module: '9.1', screen: 1 });
   expect(await screen.findByText('Next · in progress')).toBeTruthy();
   expect(screen.getByRole('link', { name: 'Continue: Two harbours' })).toBeTruthy();
   await appendEvents(services, { kind: 'sectionRead', section: 'two-harbours', module: '9.1' });
-  expect(await screen.findByText('read')).toBeTruthy();
+  expect(await screen.findByRole('link', { name: /^Two harbours\s+done$/ })).toBeTruthy();
   expect(screen.getByRole('link', { name: 'Take the check' }).getAttribute('href')).toBe('/check/9.1/');
 });
 
