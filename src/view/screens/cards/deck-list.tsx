@@ -5,10 +5,9 @@ import { getActionVariant, getCramAction, getReviewAction } from '#view/features
 import { describeUpcomingPlan } from '#view/features/day/outlook-text.ts';
 import { STUDY_MORE_LINK } from '#view/features/day/task-labels.ts';
 import { describeWaitingCards } from '#view/features/day/waiting-cards-text.ts';
-import { formatMasteryStatus } from '#view/features/mastery/mastery-text.ts';
+import { MasteredTick } from '#view/features/mastery/mastered-tick.tsx';
 import { RowList } from '#view/features/page/collapsible-row.tsx';
-import gridStyles from '#view/features/page/tile-grid.module.css';
-import { type ConceptMastery, computeMastery, findPart } from '#study/progress/mastery/mastery.ts';
+import { type ConceptMastery, computeMastery } from '#study/progress/mastery/mastery.ts';
 import { emptyCardFilter } from '#study/cards/card-filter.ts';
 import { serialiseCardFilter } from '#device/services/cards/card-filter-url.ts';
 import type { CardList } from '#study/cards/card-list.ts';
@@ -17,8 +16,6 @@ import { href } from '#device/services/browser/navigation-service.ts';
 import { getDayPlan } from '#study/planner/day-plan.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
-import { DrawingView } from '#view/ui/drawing/drawing-view.tsx';
-import { Tile } from '#view/ui/drawing/tile.tsx';
 import { CardsFooter } from './cards-footer.tsx';
 import type { CardsModel } from './cards-model.ts';
 import styles from './decks.module.css';
@@ -59,12 +56,11 @@ export function DeckList({ model, data }: DeckListProps): VNode | null {
             <p class={`quiet ${styles.loading}`}>Loading your decks…</p>
           )}
         </RowList>
-        <ConceptTiles {...{ data, list, countsByDeckId }} />
+        <ConceptDecks {...{ data, list, countsByDeckId }} />
         <RowList>
           {deeperCounts && (
             <DeckRow deck={optionalCardsDeck} todayCount={deeperCounts.today}>
-              {formatCount(deeperCounts.cards, 'optional card')}
-              {deeperCounts.started > 0 && ` · ${deeperCounts.started} started`}
+              {formatCourseCounts(deeperCounts, 'optional card')}
             </DeckRow>
           )}
           <LinkRow href={href(`/cards/${ALL_CARDS_QUERY}`)}>
@@ -108,76 +104,55 @@ function OwnDecks({ list, countsByDeckId }: OwnDecksProps): VNode {
   );
 }
 
-interface ConceptTilesProps extends Pick<OwnDecksProps, 'countsByDeckId'> {
+interface ConceptDecksProps extends Pick<OwnDecksProps, 'countsByDeckId'> {
   readonly data: CardsData;
   readonly list: CardList | null;
 }
 
-/** A tile for each key concept's deck, with how many of its cards are remembered and the concept's status. */
-function ConceptTiles({ data, list, countsByDeckId }: ConceptTilesProps): VNode {
+/** A row for each key concept's deck, with a tick if the concept is mastered. */
+function ConceptDecks({ data, list, countsByDeckId }: ConceptDecksProps): VNode {
   const masteries = useMemo(() => (list ? computeMastery(list.collection) : []), [list]);
   const decks = listConceptDecks(data).filter(({ id }) => !list || countsByDeckId.has(id));
   return (
-    <ul class={gridStyles.above}>
-      {decks.map((deck) => (
-        <li key={deck.id}>
-          <Tile
-            href={href(getDeckPath(deck))}
-            hue={deck.hue}
-            layout="above"
-            picture={<DrawingView drawing={deck.concept?.drawing} isDecorative />}
-            title={deck.name}
-            note={
-              <ConceptNote
-                mastery={masteries.find(({ concept }) => concept.id === deck.concept?.id)}
-                todayCount={countsByDeckId.get(deck.id)?.today ?? 0}
-              />
-            }
-          />
-        </li>
-      ))}
-    </ul>
+    <RowList>
+      {decks.map((deck) => {
+        const counts = countsByDeckId.get(deck.id);
+        const mastery = masteries.find(({ concept }) => concept.id === deck.concept?.id);
+        return (
+          <DeckRow key={deck.id} deck={deck} todayCount={counts?.today ?? 0} mastery={mastery}>
+            {counts && formatCourseCounts(counts, 'card')}
+          </DeckRow>
+        );
+      })}
+    </RowList>
   );
 }
 
-interface ConceptNoteProps {
-  readonly mastery: ConceptMastery | undefined;
-  readonly todayCount: number;
-}
-
-function ConceptNote({ mastery, todayCount }: ConceptNoteProps): VNode {
-  const cards = mastery?.status === 'notStarted' ? undefined : mastery && findPart(mastery, 'cards');
-  return (
-    <span class={styles.standing}>
-      {cards && (
-        <span class={styles.remembered}>
-          {cards.learnedCount} learned<span class="hidden-text">, </span>
-        </span>
-      )}
-      {mastery && formatMasteryStatus(mastery)}
-      <TodayBadge count={todayCount} />
-    </span>
-  );
+/** For example, "20 cards · 8 not seen yet". */
+function formatCourseCounts({ cards, started }: DeckCounts, noun: string): string {
+  if (started === cards) return formatCount(cards, noun);
+  return `${formatCount(cards, noun)} · ${started > 0 ? `${cards - started} ` : ''}not seen yet`;
 }
 
 interface DeckRowProps {
   readonly deck: NamedDeck;
   /** How many of the deck's cards are in today's review. */
   readonly todayCount: number;
+  readonly mastery?: ConceptMastery | undefined;
   readonly children: ComponentChildren;
 }
 
-const DeckRow = ({ deck, todayCount, children }: DeckRowProps): VNode => (
+const DeckRow = ({ deck, todayCount, mastery, children }: DeckRowProps): VNode => (
   <LinkRow href={href(getDeckPath(deck))} end={todayCount > 0 ? <TodayBadge count={todayCount} /> : undefined}>
     <b class={styles.name}>
-      <bdi>{deck.name}</bdi>{' '}
+      <bdi>{deck.name}</bdi>
+      <MasteredTick mastery={mastery} />{' '}
     </b>
     <span class="quiet">{children}</span>
   </LinkRow>
 );
 
-function TodayBadge({ count }: { readonly count: number }): VNode | null {
-  if (count === 0) return null;
+function TodayBadge({ count }: { readonly count: number }): VNode {
   return (
     <span class={styles.badge}>
       <span class="hidden-text">, </span>

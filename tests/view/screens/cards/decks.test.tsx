@@ -54,7 +54,7 @@ const completeReview = async (query: string) => {
 test('each deck shows its share of the review, and its page has a button that reviews that share and links back', async () => {
   await openPath('/cards/');
   expect(await findDeckLines()).toEqual([
-    expect.stringMatching(/Crossing Not started$/),
+    'Crossing 3 cards · not seen yet',
     'Browse all cards Search and filter 3 cards',
   ]);
   await importCards(services, numberedCards(2), 'mine', 'on_call.txt');
@@ -63,7 +63,7 @@ test('each deck shows its share of the review, and its page has a button that re
   await openPath('/cards/');
   expect(await findDeckLines()).toEqual([
     'On call Imported · 2 cards, 2 today',
-    expect.stringMatching(/Crossing 0 of 3 remembered, Cards and quiz left, 3 today$/),
+    'Crossing 3 cards · not seen yet, 3 today',
     'Browse all cards Search and filter 5 cards',
   ]);
   expect([await findLinkPath('Review 5 cards'), await findLinkPath('Cram')]).toEqual(['/review/', '/cards/cram/']);
@@ -219,11 +219,11 @@ test('a link to a deck that isn’t here says so', async () => {
   expect(await findLinkPath('See all decks')).toBe('/cards/');
 });
 
-test('a deck with a due card doesn’t say “Not started”, even if its lesson is unread', async () => {
+test('a deck says how many of its cards haven’t been seen, so that they don’t read as forgotten', async () => {
   await appendGrade(services, 'watch-1', 'again');
   services.advanceTime({ days: 1 });
   await openPath('/cards/');
-  expect((await findDeckLines())[0]).toMatch(/Crossing Lesson not started, 1 today$/);
+  expect((await findDeckLines())[0]).toBe('Crossing 3 cards · 2 not seen yet, 1 today');
 });
 
 test('a suspended card still counts as started if it has been reviewed, but is no longer in the reviews', async () => {
