@@ -44,7 +44,12 @@ const appPageEntries: readonly SearchEntry[] = [
     'Import a deck from Anki, Markdown, CSV or JSON.',
     'decks apkg quizlet obsidian paste flashcards',
   ),
-  createPageEntry('/practise/questions/', 'Quiz and checks', 'Questions on what you’ve read.', 'mixed drill topic'),
+  createPageEntry(
+    '/practise/questions/',
+    'Checks and quizzes',
+    'Questions on what you’ve read.',
+    'mixed quiz drill topic',
+  ),
   createPageEntry('/concepts/', 'Key concepts', 'The main ideas and the glossary.', 'glossary terms words definitions'),
   createPageEntry('/questions/', 'Questions to ask', 'The table of questions for any design.', 'your system design'),
   createPageEntry('/questions/cases/', 'Cases', 'Find what breaks a design.', 'spot the flaw practise'),

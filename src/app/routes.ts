@@ -104,9 +104,7 @@ export const routes: readonly Route[] = [
   route('/quiz/:concept/', 'practise', () =>
     import('#view/screens/attempt/quiz/quiz-screen.tsx').then((file) => file.quizScreen),
   ),
-  route('/exam/', 'practise', () =>
-    import('#view/screens/attempt/quiz/exam-screen.tsx').then((file) => file.examScreen),
-  ),
+  route('/exam/', 'learn', () => import('#view/screens/attempt/quiz/exam-screen.tsx').then((file) => file.examScreen)),
   route('/practise/questions/', 'practise', () =>
     import('#view/screens/practise/checks-screen.tsx').then((file) => file.checksScreen),
   ),

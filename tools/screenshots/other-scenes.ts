@@ -66,7 +66,7 @@ export const otherScenes: readonly ScreenshotScene[] = [
     act: async (page) => {
       // These elements appear late and move the button, so wait for them.
       await page.getByLabel('New cards per day').waitFor();
-      await page.getByText(/ready for offline use/).waitFor();
+      await page.getByText(/ready for offline use/i).waitFor();
       await clickButton(page, 'Delete everything…');
     },
     readyText: 'Delete everything?',

@@ -142,7 +142,7 @@ export const tabScenes: readonly ScreenshotScene[] = [
   { name: 'module-unfolded', path: 'learn/5.2/', act: expandAll, readyText: 'Print this module' },
   { name: 'module-passed', path: 'learn/5.2/', study: passAllChecks, readyText: 'You passed this module' },
   { name: 'revision-sheet', path: 'revise/5.1/', readyText: 'Take the check' },
-  { name: 'practise-first', path: 'practise/', readyText: 'None left today' },
+  { name: 'practise-first', path: 'practise/', readyText: 'Not started' },
   { name: 'practise', path: 'practise/', study: studyHalfway, readyText: '1 of 12 finished' },
   { name: 'practise-questions', path: 'practise/questions/', study: studyHalfway, readyText: 'passed, 9 of 10' },
   { name: 'practise-quizzes', path: 'practise/questions/', study: takeQuizzes, readyText: '2 of 5 answered' },

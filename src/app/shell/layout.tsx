@@ -21,7 +21,7 @@ const tabs = [
   { tab: 'learn', name: 'Learn', path: '/learn/' },
   { tab: 'practise', name: 'Practise', path: '/practise/' },
   { tab: 'you', name: 'Progress', path: '/you/' },
-  // Only the sidebar has room for these two. In the tab bar, they're part of Progress.
+  // Only the sidebar has room for these two. On a phone, each tab's header links to Settings.
   { tab: 'settings', name: 'Settings', path: '/you/settings/' },
   { tab: 'sync', name: 'Sync', path: '/you/sync/' },
 ] as const;

@@ -28,6 +28,8 @@ const wordStemCache = new Map<string, string>();
  * "Charge", "charged" and "charging" all become "charg". British "-ise" spellings get the same stem as American "-ize".
  */
 export function stemWord(word: string): string {
+  // The stemmer would leave "quizz".
+  if (word === 'quizzes') return 'quiz';
   const stem = wordStemCache.get(word) ?? stemmer(word.replace(/(...)is(e[ds]?|ing|ation|ab\w+)$/, '$1iz$2'));
   wordStemCache.set(word, stem);
   return stem;

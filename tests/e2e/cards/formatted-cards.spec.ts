@@ -113,13 +113,13 @@ test('a formula that has never been shown works offline, and until it would, Set
   await waitForInstall(page);
   await expect.poll(async () => (await listOnDemandFiles(page)).sort()).toEqual(['formulas', 'stix']);
   await open(page, 'you/settings/');
-  await expect(page.getByText('This device is ready for offline use')).toBeVisible();
+  await expect(page.getByText('Ready for offline use', { exact: true })).toBeVisible();
 
   await context.setOffline(true);
   await expect((await openOwnCard(page, 'Card 3?')).locator('math mfrac')).toBeVisible();
   await page.evaluate(() => caches.delete(`quorum-on-demand ${location.origin}/`));
   await open(page, 'you/settings/');
-  await expect(page.getByRole('region', { name: 'Offline use' })).toContainText(/couldn’t download.*formulas/);
+  await expect(page.getByRole('region', { name: 'This device' })).toContainText(/couldn’t download.*formulas/);
 });
 
 test('a long answer leaves its question in view', async ({ page }) => {

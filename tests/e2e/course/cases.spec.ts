@@ -130,10 +130,11 @@ test('a case from Today survives a reload at each step, keeps the learner’s wo
   await test.step('the results count each case once', async () => {
     const others = listOtherCases();
     const formatResult = (rightCount: number): string => `${rightCount} of ${rightCount + 1} right`;
-    for (const path of ['you/', 'you/record/', 'questions/']) {
+    for (const path of ['you/', 'you/record/', 'practise/']) {
       await open(page, path);
       await expect(main(page).getByRole('link', { name: /^Cases/ })).toContainText(formatResult(others.length));
     }
+    await open(page, 'questions/');
     const row = page.locator('summary', { hasText: getQuestionText(item) });
     await expect(row).toContainText(formatResult(others.filter(({ question }) => question === item.question).length));
     await row.tap();

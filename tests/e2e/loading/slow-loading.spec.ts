@@ -36,7 +36,7 @@ test('no control in Settings moves while the page loads', async ({ page, site })
   await page.evaluate(watchControls);
   await link.tap();
   await expect(page.getByLabel('New cards per day')).toBeVisible();
-  await expect(page.getByText(/ready for offline use/)).toBeVisible();
+  await expect(page.getByText(/ready for offline use/i)).toBeVisible();
   expect(await page.evaluate('movedControls()')).toEqual([]);
 });
 

@@ -160,7 +160,7 @@ test('a learner sees the course’s own counts and colour, reads a section, then
   await expect(page.locator('main li a b')).toHaveText([
     'Key concepts',
     'Flashcards',
-    'Quiz and checks',
+    'Checks and quizzes',
     'Questions to ask',
   ]);
   await open(page, 'learn/');

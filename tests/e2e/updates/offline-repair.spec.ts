@@ -7,7 +7,7 @@ import { listCachedFiles, serveReplaceable } from '../support/replaceable-site.t
 
 test.beforeEach(({ context }) => allowServiceWorker(context));
 
-const READY_MESSAGE = 'This device is ready for offline use.';
+const READY_MESSAGE = 'Ready for offline use';
 
 const deleteCachedFiles = (page: Page, suffix: string): Promise<void> =>
   page.evaluate(async (pathSuffix) => {
@@ -44,17 +44,17 @@ test('an online visit restores every lost file, and the app works offline again'
 
 test('Settings says that the device isn’t ready for offline use while a file is missing', async ({ page }) => {
   const site = await serveReplaceable(thisVersion);
-  const offlineSection = page.getByRole('region', { name: 'Offline use' });
+  const offlineSection = page.getByRole('region', { name: 'This device' });
   try {
     await open(page, `${site.url}you/settings/`);
     await expect(offlineSection).toContainText(READY_MESSAGE);
     site.stall(/shell\.html/);
     await deleteCachedFiles(page, 'shell.html');
     await open(page, `${site.url}you/settings/`);
-    await expect(offlineSection).toContainText(/isn’t ready.*still downloading/);
+    await expect(offlineSection).toContainText(/Not ready.*still downloading/);
     await expect.poll(site.listStalledPaths).not.toEqual([]);
   } finally {
     await site.close();
   }
-  await expect(offlineSection).toContainText(/isn’t ready.*files are missing/);
+  await expect(offlineSection).toContainText(/Not ready.*files are missing/);
 });

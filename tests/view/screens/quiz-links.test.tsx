@@ -5,6 +5,7 @@ import type { KeyConceptSummary } from '#content/compiled.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { ContentService } from '#device/services/content/content-service.ts';
 import { conceptScreen } from '#view/screens/concepts/concept-screen.tsx';
+import { learnScreen } from '#view/screens/learn/learn-screen.tsx';
 import { checksScreen } from '#view/screens/practise/checks-screen.tsx';
 import { practiseScreen } from '#view/screens/practise/practise-screen.tsx';
 import { courseEndScreen } from '#view/screens/progress/course-record-screen.tsx';
@@ -50,7 +51,7 @@ const expectLinkText = (path: string, text: RegExp): Promise<void> =>
 const listQuizPaths = (): readonly (string | null)[] =>
   [...document.querySelectorAll('a[href^="/quiz/"], a[href^="/exam/"]')].map((link) => link.getAttribute('href'));
 
-test('Quiz and checks lists the exam and every quiz, with its latest result or its progress', async () => {
+test('Checks and quizzes lists the exam and every quiz, with its latest result or its progress', async () => {
   const services = await createServices([...buildFinishedQuiz('quiz-raft', 5), ...buildOpenQuiz('exam', 7, 20)]);
   services.advanceTime({ days: 1 });
   await appendTestEvents(
@@ -86,6 +87,11 @@ test('on the day of a quiz, a concept’s page only links to its result, even if
   expect(listQuizPaths()).toEqual(['/quiz/raft/', '/quiz/raft/#start']);
 });
 
+test('Learn ends with the exam and its result', async () => {
+  await renderScreen(learnScreen, {}, await createServices(buildFinishedQuiz('exam', 16, 20)));
+  await expectLinkText('/exam/', /16 of 20/);
+});
+
 test('the closing page prints the exam’s latest score', async () => {
   const services = await createServices(passEvents);
   await renderScreen(courseEndScreen, {}, services);
@@ -102,6 +108,7 @@ test('a course with four quizzes has no exam on any screen', async () => {
   await renderScreen(checksScreen, {}, services);
   expect(listQuizPaths()).toHaveLength(4);
   await renderScreen(practiseScreen, {}, services);
+  await renderScreen(learnScreen, {}, services);
   await renderScreen(courseEndScreen, {}, services);
   await renderScreen(todayScreen, {}, services);
   await screen.findByText(/^This record is self-assessed/);

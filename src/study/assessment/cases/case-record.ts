@@ -67,13 +67,13 @@ export function listMissedCases<Case extends CaseMetadata>(
   });
 }
 
-/** Lists the first answers to these cases, in the same order. */
+/** Lists the answered cases in the same order. `isRight` is about the first answer, which is the one that counts. */
 export function listCaseResults<Case extends CaseMetadata>(
   cases: readonly Case[],
   records: readonly CaseRecord[],
-): readonly { readonly item: Case; readonly isRight: boolean }[] {
+): readonly { readonly item: Case; readonly isRight: boolean; readonly isLatestRight: boolean }[] {
   return cases.flatMap((item) => {
     const record = findCaseRecord(records, item.id);
-    return record ? { item, isRight: record.first.isRight } : [];
+    return record ? { item, isRight: record.first.isRight, isLatestRight: record.latest.isRight } : [];
   });
 }

@@ -1,4 +1,4 @@
-export const QUIZZES_LINK = { path: '/practise/questions/', name: 'Quiz and checks' };
+export const QUIZZES_LINK = { path: '/practise/questions/', name: 'Checks and quizzes' };
 export const EXAM_PATH = '/exam/';
 
 export const getQuizPath = (conceptId: string): string => `/quiz/${conceptId}/`;

@@ -37,5 +37,9 @@ export function rowsToNotes(rows: readonly WritingRow[]): readonly LearnerNote[]
   });
 }
 
+/** A case only shows its latest answer, so the one page that's sure to show a note on a case is the list of notes. */
+export const getNoteTextPath = ({ key, path }: LearnerNote): string =>
+  key.startsWith('case:') ? `/you/notes/#${key}` : path;
+
 /** Each answer to a case has its own note, so that a case that comes back doesn't show the learner's earlier words. */
 export const getCaseNoteKey = (caseId: string, attemptId: string): string => `case:${caseId}:${attemptId}`;

@@ -25,7 +25,7 @@ interface PageHeaderProps {
   readonly onSearch?: () => void;
 }
 
-/** A page's standard header: its title, an optional link to the parent page, and a link to search. */
+/** A page's standard header: its title and a link to search. A tab has no parent page, and links to Settings instead. */
 export function PageHeader({ title, back, end, start, onSearch, isHeading = true }: PageHeaderProps) {
   const backToSearch = useBackToSearch();
   return (
@@ -37,6 +37,11 @@ export function PageHeader({ title, back, end, start, onSearch, isHeading = true
       end={
         <>
           {end}
+          {!back && (
+            <a class={styles.settings} href={href('/you/settings/')} aria-label="Settings" title="Settings">
+              <Icon name="settings" />
+            </a>
+          )}
           <a class={styles.search} href={href(SEARCH_PATH)} aria-label="Search" data-search onClick={onSearch}>
             <Icon name="search" />
           </a>

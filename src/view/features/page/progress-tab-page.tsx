@@ -1,8 +1,7 @@
 import type { ComponentChildren, Ref } from 'preact';
-import { useId } from 'preact/hooks';
-import { href } from '#device/services/browser/navigation-service.ts';
-import { Button } from '#view/ui/controls/button.tsx';
-import { Icon } from '#view/ui/styles/icon.tsx';
+import { useId, useLayoutEffect, useState } from 'preact/hooks';
+import { href, PREVIOUS_PATH } from '#device/services/browser/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
 import { PageHeader } from './page-header.tsx';
 import styles from './progress-tab-page.module.css';
 
@@ -10,6 +9,13 @@ const settingsPages = [
   { title: 'Settings', path: '/you/settings/' },
   { title: 'Sync', path: '/you/sync/' },
 ] as const;
+
+const PROGRESS_LINK = { path: '/you/', name: 'Back to Progress' };
+const otherTabLinks = [
+  { path: '/', name: 'Back to Today' },
+  { path: '/learn/', name: 'Back to Learn' },
+  { path: '/practise/', name: 'Back to Practise' },
+];
 
 interface ProgressTabPageProps {
   readonly title: 'Progress' | (typeof settingsPages)[number]['title'];
@@ -21,23 +27,14 @@ interface ProgressTabPageProps {
 
 /** The shared layout for Progress, Settings and Sync. On a wide screen, the sidebar replaces the links between them. */
 export function ProgressTabPage({ title, notice, children }: ProgressTabPageProps) {
+  const backLink = useLinkToPreviousTab();
   return (
     <div class={`stack ${styles.page}`} data-wide>
       {title === 'Progress' ? (
-        <PageHeader
-          title={title}
-          end={
-            <span class={styles.settings}>
-              <Button href={href('/you/settings/')}>
-                <Icon name="settings" />
-                Settings
-              </Button>
-            </span>
-          }
-        />
+        <PageHeader title={title} />
       ) : (
         <>
-          <PageHeader title={title} back={{ path: '/you/', name: 'Back to Progress' }} />
+          <PageHeader title={title} back={backLink} />
           <nav class={styles.pages} aria-label="Settings and sync">
             {settingsPages.map((page) => (
               <a key={page.path} href={href(page.path)} aria-current={page.title === title ? 'page' : undefined}>
@@ -51,6 +48,15 @@ export function ProgressTabPage({ title, notice, children }: ProgressTabPageProp
       <div class={`stack ${styles.columns}`}>{children}</div>
     </div>
   );
+}
+
+/** Every tab links to Settings, so the back arrow leads to the tab that opened the page, or else to Progress. */
+function useLinkToPreviousTab(): typeof PROGRESS_LINK {
+  const { navigation } = useServices();
+  // A prerendered page can't know its history entry, so it's read in an effect.
+  const [previousPath, setPreviousPath] = useState<string>();
+  useLayoutEffect(() => setPreviousPath(navigation.entryState(PREVIOUS_PATH)), []);
+  return otherTabLinks.find(({ path }) => path === previousPath) ?? PROGRESS_LINK;
 }
 
 interface PageSectionProps {

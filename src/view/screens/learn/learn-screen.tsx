@@ -1,11 +1,15 @@
 import { formatCount } from '#base/plural.ts';
 import type { Drawings, TrackFrontPage, TrackIndex } from '#content/compiled.ts';
+import { countExamCases, countExamItems } from '#study/assessment/quiz-size.ts';
+import { EXAM_TOPIC } from '#study/progress/course/quiz-history.ts';
 import { computeModuleState } from '#study/progress/course/module-state.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { ProgressRing } from '#view/ui/drawing/progress-ring.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import { classNames } from '#view/ui/styles/class-names.ts';
 import { useExtraStepOffers } from '#view/features/modules/extra-step-offers.ts';
+import { ExamTile } from '#view/features/modules/exam-tile.tsx';
+import { useQuizStatuses } from '#view/features/modules/quiz-status.tsx';
 import { ModuleCover } from '#view/features/modules/module-cover.tsx';
 import { CoreSections } from '#view/features/modules/section-list.tsx';
 import { getSectionStatuses, type SectionStatuses } from '#view/features/modules/section-status.ts';
@@ -50,6 +54,8 @@ function LearnView({ data: { index, front, drawings } }: { readonly data: LearnD
     position ? id === position.nextStep?.module.id : status === 'complete',
   );
   const { title, path: learningPath } = front.track;
+  const examItemCount = countExamItems(index.keyConcepts);
+  const examStatus = useQuizStatuses()(EXAM_TOPIC);
   const passedCount = index.modules.filter(({ id }) => moduleStates.get(id)?.isPassed).length;
   return (
     <div class={classNames('page', styles.page, !isLoaded && styles.loading)} data-columns>
@@ -92,6 +98,11 @@ function LearnView({ data: { index, front, drawings } }: { readonly data: LearnD
           </div>
         ))}
       </div>
+      {examItemCount > 0 && (
+        <div class={styles.more}>
+          <ExamTile itemCount={examItemCount} caseCount={countExamCases(index.cases)} status={examStatus} />
+        </div>
+      )}
       {standing?.isCoursePassed && (
         <Tile
           href={href('/you/finished/')}

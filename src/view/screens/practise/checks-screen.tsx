@@ -6,10 +6,9 @@ import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.
 import { href } from '#device/services/browser/navigation-service.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Tile } from '#view/ui/drawing/tile.tsx';
-import { CaseIllustration } from '#view/features/cases/case-illustration.tsx';
-import { CASES_PATH, CASES_TITLE } from '#view/features/cases/case-links.ts';
 import { CheckRing, formatCheckStatus } from '#view/features/modules/check-ring.tsx';
 import { ExamTile } from '#view/features/modules/exam-tile.tsx';
+import { QUIZZES_LINK } from '#view/features/modules/quiz-paths.ts';
 import { useQuizStatuses } from '#view/features/modules/quiz-status.tsx';
 import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
@@ -28,7 +27,7 @@ interface ChecksData {
   readonly examCaseCount: number;
 }
 
-/** Lists the ways to practise with questions: the concepts' quizzes, checks, the exam and cases, and then the rest. */
+/** Lists the ways to practise with questions: the checks, the concepts' quizzes and the exam, and then the rest. */
 export const checksScreen: Screen<ChecksData> = {
   load: async (_params, content) => {
     const [{ modules, keyConcepts, cases }, deck] = await Promise.all([
@@ -42,7 +41,7 @@ export const checksScreen: Screen<ChecksData> = {
       examCaseCount: countExamCases(cases),
     };
   },
-  title: () => 'Quiz and checks',
+  title: () => QUIZZES_LINK.name,
   View: ChecksView,
 };
 
@@ -52,10 +51,7 @@ function ChecksView({ data: { modules, quizConcepts, drills, examCaseCount } }: 
   const examItemCount = countExamItems(quizConcepts);
   return (
     <div class={`page ${styles.page}`} data-columns>
-      <PageHeader title="Quiz and checks" back={{ path: '/practise/', name: 'Practise' }} />
-      {quizConcepts.length > 0 && (
-        <ConceptQuizzes concepts={quizConcepts} modules={modules} getStatus={getQuizStatus} />
-      )}
+      <PageHeader title={QUIZZES_LINK.name} back={{ path: '/practise/', name: 'Practise' }} />
       {modules.length > 0 && (
         <section class="stack">
           <h2 class={styles.heading}>Module checks</h2>
@@ -68,19 +64,12 @@ function ChecksView({ data: { modules, quizConcepts, drills, examCaseCount } }: 
           </div>
         </section>
       )}
-      <div class={styles.final}>
-        {examItemCount > 0 && (
-          <ExamTile itemCount={examItemCount} caseCount={examCaseCount} status={getQuizStatus(EXAM_TOPIC)} />
-        )}
-        {examCaseCount > 0 && (
-          <Tile
-            href={href(CASES_PATH)}
-            picture={<CaseIllustration />}
-            title={CASES_TITLE}
-            note="Find what breaks a design."
-          />
-        )}
-      </div>
+      {quizConcepts.length > 0 && (
+        <ConceptQuizzes concepts={quizConcepts} modules={modules} getStatus={getQuizStatus} />
+      )}
+      {examItemCount > 0 && (
+        <ExamTile itemCount={examItemCount} caseCount={examCaseCount} status={getQuizStatus(EXAM_TOPIC)} />
+      )}
       <section class="stack">
         <h2 class={styles.heading}>More practice</h2>
         <RowList>

@@ -12,6 +12,7 @@ import { useServices } from '#device/services/services.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { QuestionProgressDots, RoundHeader } from '#view/features/item/question-round.tsx';
+import { QUIZZES_LINK } from '#view/features/modules/quiz-paths.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
 import type { Screen } from '#view/features/page/screen.ts';
@@ -59,9 +60,7 @@ function DrillView({ data: { family, bank } }: { readonly data: DrillData }) {
     <StudyFrame
       hue={bank.module.hue}
       isRestoring={model.state.value.createDrill === undefined}
-      header={
-        <PageHeader title="Quiz" isHeading={false} back={{ path: '/practise/questions/', name: 'Quiz and checks' }} />
-      }
+      header={<PageHeader title="Quiz" isHeading={false} back={QUIZZES_LINK} />}
       progress={
         currentDrill && (
           <QuestionProgressDots

@@ -9,6 +9,7 @@ import { saveFile } from '#view/features/files/save-file.ts';
 import { BookmarkNote } from '#view/features/notes/bookmark-note.tsx';
 import { rowsToNotes, type LearnerNote } from '#view/features/notes/note.ts';
 import { useNotes } from '#view/features/notes/use-notes.ts';
+import { useLateFragment } from '#view/features/page/use-late-fragment.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
@@ -32,6 +33,7 @@ function NotesView({ data: { title, modules } }: { readonly data: TrackIndex }) 
   // A note that's deleted here stays on screen, so that the learner can undo the deletion.
   const seenNotes = useRef(new Map<string, LearnerNote>()).current;
   for (const note of notes ?? []) seenNotes.set(note.key, note);
+  useLateFragment(notes !== null);
   const exportNotes = async () => {
     // The learner may have been typing until they tapped the button, so flush the journal to include that text.
     await moveJournalToLog(services);
@@ -58,6 +60,8 @@ function NotesView({ data: { title, modules } }: { readonly data: TrackIndex }) 
       {sortInCourseOrder([...seenNotes.values()], modules).map((note) => (
         <section
           key={note.key}
+          id={note.key}
+          tabIndex={-1}
           class={`stack ${styles.note}`}
           data-hue={modules.find(({ id }) => id === note.module)?.hue}
         >

@@ -17,7 +17,7 @@ import { PageHeader } from '#view/features/page/page-header.tsx';
 import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
 import { getParagraphPath } from '#view/features/reading/paragraph-path.ts';
-import { CaseLinks, CaseMarks, CaseTile, useCaseResults, type CaseResults } from './case-results.tsx';
+import { CaseLinks, CaseMarks, useCaseResults, type CaseResults } from './case-results.tsx';
 import { DesignReviewTile } from './design-review-tile.tsx';
 import styles from './questions-screen.module.css';
 
@@ -67,11 +67,6 @@ function QuestionsView({ data }: { readonly data: QuestionsData }) {
             </Button>
           }
         />
-        {data.caseBank && (
-          <div class={styles.start} data-print="no">
-            <CaseTile results={caseResults} />
-          </div>
-        )}
         <div class={`box lines ${styles.table}`} id="table">
           <p class={`quiet ${styles.columns}`} aria-hidden>
             <span>Question</span> <span>Why it matters</span>
@@ -142,17 +137,16 @@ function QuestionRow({ question, data, caseResults }: QuestionRowProps) {
   const furtherReading = [...new Set([...links.map(({ to }) => to), ...concepts])].filter(
     (target) => target !== section,
   );
-  const hasCases = data.caseBank?.cases.some((item) => item.question === id) ?? false;
   const results = caseResults?.filter(({ item }) => item.question === id);
   const summary = (
     <div class={styles.summary}>
       <div class={styles.row}>
         <h2 id={id}>{text}</h2> <span class="quiet">{markupToPlainText(why)}</span>
       </div>{' '}
-      {hasCases && <CaseMarks results={results} />}
+      <CaseMarks results={results} />
     </div>
   );
-  if (!section && !hasCases && examples.length + traps.length + furtherReading.length === 0) {
+  if (!section && !results?.length && examples.length + traps.length + furtherReading.length === 0) {
     return <div class={styles.plain}>{summary}</div>;
   }
   return (

@@ -12,7 +12,7 @@ import type { SearchDocument } from '#study/text-search/search-documents.ts';
 import { hasWord } from '#study/text-search/has-word.ts';
 import type { OwnTextSearch, WeightedTerm } from '#study/text-search/rank.ts';
 import { formatPromptLine } from '#view/features/cards/card-line.tsx';
-import type { LearnerNote } from '#view/features/notes/note.ts';
+import { getNoteTextPath, type LearnerNote } from '#view/features/notes/note.ts';
 import { useProgress } from '#view/features/page/use-progress.ts';
 
 /** The learner can see any further matching cards in the card list. */
@@ -60,13 +60,13 @@ export function buildUserTextIndex(notes: readonly LearnerNote[], list: CardList
 const isWrittenByLearner = ({ card, isDeleted }: ListedCard, { collection }: CardList): boolean =>
   !isDeleted && ('text' in card || Boolean(collection.rows.get(card.id)?.reworded));
 
-const noteToDocument = ({ title, path, text, quote }: LearnerNote): SearchDocument => ({
+const noteToDocument = (note: LearnerNote): SearchDocument => ({
   kind: 'note',
-  title,
-  path,
+  title: note.title,
+  path: getNoteTextPath(note),
   about: '',
   words: '',
-  passages: [text, quote].filter(Boolean).map((passageText) => ({ text: passageText })),
+  passages: [note.text, note.quote].filter(Boolean).map((passageText) => ({ text: passageText })),
 });
 
 const deckToDocument = (deck: ImportedDeck): SearchDocument => ({

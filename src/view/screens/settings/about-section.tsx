@@ -1,25 +1,16 @@
-import { useState } from 'preact/hooks';
 import { ReportForm } from '#view/features/mistake-report/report-form.tsx';
 import { useFormDraft } from '#view/features/writing/use-form-draft.ts';
-import { readFirstPaint } from '#device/services/browser/first-paint.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { focusNextTextarea, enterKeyProps } from '#view/ui/controls/enter-key.ts';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
-import { InstallSteps } from '#view/features/saving/install-steps.tsx';
 import { PageSection } from '#view/features/page/progress-tab-page.tsx';
 
 export function AboutSection() {
-  // The install steps depend on the device, so they aren't rendered until the disclosure is first opened. Until then,
-  // this is `null`.
-  const [hasProgress, setHasProgress] = useState<boolean | null>(null);
   return (
     <PageSection title="About" id="about">
       <Sheet tone="list">
-        <Disclosure summary="Install Quorum" onToggle={() => setHasProgress(readFirstPaint().isReturning === true)}>
-          {hasProgress !== null && <InstallSteps hasProgress={hasProgress} />}
-        </Disclosure>
         <LinkRow href={href('/you/sources/')}>Sources and licence</LinkRow>
         <MistakeReport />
       </Sheet>

@@ -5,12 +5,12 @@ import { useScreenModel } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
 import { ProgressTabPage } from '#view/features/page/progress-tab-page.tsx';
-import { moveFocus } from '#view/ui/layout/focus.ts';
+import { useLateFragment } from '#view/features/page/use-late-fragment.ts';
 import { AboutSection } from './about-section.tsx';
 import { BackupSection } from './backup-section.tsx';
 import { createStorageSettingsModel } from './storage-settings-model.ts';
 import { useMissingImageCount } from './missing-images.tsx';
-import { OfflineSection } from './offline-section.tsx';
+import { DeviceSection } from './device-section.tsx';
 import { PaceSection } from './pace-section.tsx';
 import { DisplaySection } from './display-section.tsx';
 import { createSettingsModel } from './settings-model.ts';
@@ -37,12 +37,7 @@ function SettingsView() {
   const settings = model.settings.value;
   const isLoaded =
     settings !== null && storageModel.state.value.storage !== null && areSnapshotsLoaded && missingImageCount !== null;
-  useLayoutEffect(() => {
-    // The fragment's target didn't exist yet when the router looked for it, so focus it and scroll to it now.
-    const target = isLoaded ? document.getElementById(services.navigation.currentUrl().fragment) : null;
-    moveFocus(target);
-    target?.scrollIntoView();
-  }, [isLoaded]);
+  useLateFragment(isLoaded);
   return (
     <ProgressTabPage
       title="Settings"
@@ -51,6 +46,7 @@ function SettingsView() {
       {isLoaded && (
         <>
           <div class="stack">
+            <DeviceSection />
             <PaceSection model={model} settings={settings} />
             <DisplaySection model={model} />
           </div>
@@ -58,7 +54,6 @@ function SettingsView() {
             <BackupSection model={backup} storageModel={storageModel} />
             <StorageSection model={storageModel} backup={backup} missingImageCount={missingImageCount} />
             <AboutSection />
-            <OfflineSection />
           </div>
         </>
       )}

@@ -1,6 +1,8 @@
 import { cleanup, screen, within } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { questionsScreen } from '#view/screens/questions/questions-screen.tsx';
+import { addCase } from '#tests/authoring/case-fixture.ts';
+import { createDailyLearner } from '#tests/support/daily-learner.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 
@@ -116,4 +118,18 @@ test('a row with only its two columns isn’t collapsible, and a collapsible row
     'Traps',
     'No.',
   ]);
+});
+
+test('a question shows no result before its first case, and both results of a case that was missed and then found', async () => {
+  const learner = await createDailyLearner(fixtureContent((fixture) => void addCase(fixture)));
+  await learner.check('9.1', 10);
+  await renderScreen(questionsScreen, {}, { ...fakeServices(learner.services.content), ...learner.services });
+  const summary = getQuestionDetails().querySelector('summary')!;
+  expect(summary.textContent.trim()).toBe('what-if-fog? It may be so.');
+  await learner.answerCase(() => false);
+  await screen.findByRole('link', { name: /\smissed$/ });
+  learner.wait(2);
+  await learner.answerCase();
+  await screen.findByRole('link', { name: /missed, then right$/ });
+  expect(summary.textContent).toContain('0 of 1 right');
 });

@@ -54,7 +54,7 @@ function CaseView({ data }: { readonly data: CaseData }): VNode {
     <AttemptFrame
       model={model}
       title={item?.kind === 'case' ? item.title : CASES_TITLE}
-      back={{ path: '/questions/', name: 'Questions to ask' }}
+      back={{ path: '/practise/', name: 'Practise' }}
       hue={data.modules.at(-1)?.hue}
       Case={PracticeCase}
     >

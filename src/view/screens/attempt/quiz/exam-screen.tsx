@@ -7,7 +7,6 @@ import { findOpenAttempt } from '#study/assessment/attempt.ts';
 import { countExamCases, countExamItems, estimateExamMinutes } from '#study/assessment/quiz-size.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { FooterAction, StudyFooter } from '#view/ui/layout/study-footer.tsx';
-import { QUIZZES_LINK } from '#view/features/modules/quiz-paths.ts';
 import { useScreenModel } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { AttemptFrame } from '../attempt-frame.tsx';
@@ -45,7 +44,7 @@ function ExamView({ data: { assessment, modules } }: { readonly data: ExamData }
     <AttemptFrame
       model={model}
       title="Final exam"
-      back={QUIZZES_LINK}
+      back={{ path: '/learn/', name: 'Learn' }}
       note={attempt && open ? `${attempt.answers.length + 1} of ${attempt.items.length}` : undefined}
       Case={ExamCase}
       renderResult={(finished) => <ExamResult key={finished.attempt} attempt={finished} {...{ model, modules }} />}

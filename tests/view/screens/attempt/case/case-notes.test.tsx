@@ -45,11 +45,16 @@ test('it’s in the list of notes, with a link to its case, and in their export'
   expect(services.savedFiles[0]?.text).toMatch(new RegExp(`\n## \\S.*Ferry tickets\n\n> Nobody pays.+\n\n${WORDS}\n`));
 });
 
-test('search finds it', async () => {
+test('search leads to it in the list of notes, because the case may have a later answer', async () => {
   history.replaceState(null, '', '/search/?q=zanzibar');
   await renderScreen(searchScreen, {}, services);
   const result = (await screen.findByText('Zanzibar', { selector: 'mark' })).closest('li');
-  expect(result?.querySelector('a')?.getAttribute('href')).toBe(getCasePath(caseId));
+  history.replaceState(null, '', result?.querySelector('a')?.getAttribute('href'));
+  expect(location.pathname).toBe('/you/notes/');
+  cleanup();
+  await renderScreen(notesScreen, {}, services);
+  const field = await screen.findByDisplayValue(WORDS);
+  expect(document.activeElement).toBe(field.closest('section'));
 });
 
 test('a backup restores it, along with the answer', async () => {

@@ -10,9 +10,9 @@ import type { Screen } from '#view/features/page/screen.ts';
 import { caseScreen } from '#view/screens/attempt/case/case-screen.tsx';
 import { examScreen } from '#view/screens/attempt/quiz/exam-screen.tsx';
 import { checksScreen } from '#view/screens/practise/checks-screen.tsx';
+import { practiseScreen } from '#view/screens/practise/practise-screen.tsx';
 import { courseRecordScreen } from '#view/screens/progress/course-record-screen.tsx';
 import { progressScreen } from '#view/screens/progress/progress-screen.tsx';
-import { questionsScreen } from '#view/screens/questions/questions-screen.tsx';
 import { createDailyLearner, type DailyLearner } from '#tests/support/daily-learner.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { getPinnedCourse } from '#tests/support/pinned-course.ts';
@@ -49,7 +49,7 @@ async function listMentions(learner: DailyLearner): Promise<readonly boolean[]> 
     [courseRecordScreen, /^3 attempts$/],
     [checksScreen, /passed/i],
     [examScreen, /^There are two questions/],
-    [questionsScreen, /^Why it matters$/],
+    [practiseScreen, /checks passed$/],
   ] as const) {
     cleanup();
     await renderScreen(page as Screen<unknown>, {}, { ...fakeServices(learner.services.content), ...learner.services });
