@@ -144,7 +144,7 @@ const controls: Record<string, AnswerControl> = {
       await enterResponse(page, await startCheckOfKind(page, 'single'), false);
       await buttonNamed(page, 'Guess').click();
       await buttonNamed(page, 'See results').click();
-      await page.getByRole('link', { name: 'Retry this one' }).click();
+      await page.getByRole('link', { name: 'Retry the missed question' }).click();
       await buttonNamed(page, 'Submit').waitFor();
     },
     keys: ['2', 'Enter'],

@@ -170,7 +170,7 @@ test('a learner fails a check, works through the mistakes, reviews them the next
   await page.locator('summary', { hasText: 'Checks' }).click();
   await tap(page, /of 10, not passed yet/);
   await missedQuestionLinks(page).first().tap();
-  for (const nextLabel of ['Next mistake', 'Next mistake', 'Retry missed questions']) {
+  for (const nextLabel of ['Next mistake', 'Next mistake', 'Retry the missed questions']) {
     await expect(page.locator('main h1')).toBeFocused();
     await expect(page.getByText('Not quite.', { exact: true })).toBeVisible();
     await expect(page.getByRole('link', { name: 'See the section' })).toBeInViewport();

@@ -68,8 +68,7 @@ function ResultLink({ model, row }: HistoryProps & { readonly row: DatedAttempt 
 const listEndedAttempts = ({ state }: AttemptModel): readonly DatedAttempt[] =>
   state.value.attempts?.filter(({ result }) => result !== null) ?? [];
 
-function formatVerdict({ result, isOutscored }: DatedAttempt, kind: AssessmentKind): string {
+function formatVerdict({ result }: DatedAttempt, kind: AssessmentKind): string {
   if (assessmentRules[kind].passMark === null) return '';
-  if (result?.passed) return ' · passed';
-  return kind === 'check' && !isOutscored ? ' · not passed yet' : ' · not passed';
+  return result?.passed ? ' · passed' : ' · below the pass mark';
 }

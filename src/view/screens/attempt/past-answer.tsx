@@ -85,6 +85,6 @@ function getNextLink(
     if (nextMissedIndex >= 0) return ['Next mistake', `/${nextMissedIndex + 1}`];
   } else if (questionNumber < answers.length) return ['Next question', `/${questionNumber + 1}`];
   return retryCount > 0
-    ? [retryCount === 1 ? 'Retry missed question' : 'Retry missed questions', '/retry']
+    ? [retryCount === 1 ? 'Retry the missed question' : 'Retry the missed questions', '/retry']
     : ['Back to results', ''];
 }

@@ -68,7 +68,7 @@ export function CheckStart({ bank, unreadSections, hasRevisionSheet, model }: Ch
       {isBlockedByDrills && <DrillsUnavailable />}
       <Sheet tone="list">
         {hasRevisionSheet && !attemptInProgress && (
-          <LinkRow href={href(`/revise/${bank.module.id}/`)} end="read it first">
+          <LinkRow href={href(`/revise/${bank.module.id}/`)} end={hasPassed ? undefined : 'read it first'}>
             Revision sheet
           </LinkRow>
         )}

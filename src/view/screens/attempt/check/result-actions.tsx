@@ -62,8 +62,7 @@ export function CheckResultActions({
       ? [...improvements.toReversed(), ...failureActions]
       : [...failureActions, ...improvements]),
   ];
-  // A phone only has room for three actions. If `actionAfterFailure` or `ahead` is offered, a third action takes the
-  // place of `StopStudyingButton`.
+  // If `actionAfterFailure` or `ahead` is offered, a third action takes the place of `StopStudyingButton`.
   const quietAction = (actionAfterPass?.ahead ?? actionAfterFailure) && thirdAction;
   const secondary = quietAction ? (
     <FooterAction href={quietAction.href} onClick={quietAction.onClick}>
@@ -72,22 +71,30 @@ export function CheckResultActions({
   ) : (
     <StopStudyingButton day={day} action={actionAfterFailure} />
   );
+  // A phone's footer only has room for two actions, so a third goes above it.
   return (
-    <StudyFooter canScroll secondary={secondary} hint={mainAction?.hint ?? secondAction?.hint ?? quietAction?.hint}>
-      {[secondAction, mainAction].map(
-        (action) =>
-          action && (
-            <Button
-              key={action.label}
-              variant={action === mainAction ? 'go' : 'plain'}
-              href={action.href}
-              onClick={action.onClick}
-            >
-              {action.label}
-            </Button>
-          ),
-      )}
-    </StudyFooter>
+    <>
+      {secondAction && secondary}
+      <StudyFooter
+        canScroll
+        secondary={!secondAction && secondary}
+        hint={mainAction?.hint ?? secondAction?.hint ?? quietAction?.hint}
+      >
+        {[secondAction, mainAction].map(
+          (action) =>
+            action && (
+              <Button
+                key={action.label}
+                variant={action === mainAction ? 'go' : 'plain'}
+                href={action.href}
+                onClick={action.onClick}
+              >
+                {action.label}
+              </Button>
+            ),
+        )}
+      </StudyFooter>
+    </>
   );
 }
 

@@ -18,7 +18,7 @@ export function describeCheckResult(answers: readonly JudgedAnswer[], isPassed: 
 }
 
 export const formatRetryLabel = (missedCount: number): string =>
-  missedCount === 1 ? 'Retry this one' : `Retry these ${missedCount}`;
+  missedCount === 1 ? 'Retry the missed question' : 'Retry the missed questions';
 
 /** Describes what passing means for a learner who hasn't read these sections. */
 export function describeTestedOut(module: string, unread: readonly { readonly cards: number }[]): string {

@@ -292,7 +292,7 @@ test('a failed retake says that the earlier pass still counts', async () => {
 test('after failing without reading, the main button opens the first unread section, and nothing is skipped', async () => {
   await openCheck();
   await completeCheck(3);
-  await screen.findByRole('link', { name: 'Retry these 3' });
+  await screen.findByRole('link', { name: 'Retry the missed questions' });
   screen.getByText('1 section to read');
   expect(document.querySelector('[data-foot] [data-primary]')?.getAttribute('href')).toBe('/learn/9.1/two-harbours/');
   expect(await readEventKinds()).not.toContain('sectionMarked');
@@ -342,8 +342,7 @@ test('a learner who has read the module but not passed can take another check, w
     ({ textContent }) => textContent,
   );
   expect(footerTexts).toEqual([
-    'New attempt',
-    'Retry these 5',
+    'Retry the missed questions',
     'Done for today',
     'Retrying is practice, so your score won’t change.',
   ]);
@@ -445,8 +444,8 @@ test('missed questions can be retried until they’re answered correctly, and th
     clickButton('Submit');
     clickButton('Next');
   };
-  await screen.findByRole('link', { name: 'Retry these 2' });
-  followHashLink('Retry these 2');
+  await screen.findByRole('link', { name: 'Retry the missed questions' });
+  followHashLink('Retry the missed questions');
   submitOption(CORRECT_OPTION);
   submitOption(WRONG_OPTION);
   expect(document.activeElement?.textContent).toBe('1 of 2 right this time');
@@ -649,7 +648,7 @@ test('Enter in a number field moves to the confidence buttons in a check, and su
   expect(document.activeElement).toBe(screen.getByRole('textbox'));
   expect(enterNumber('-7')).toMatch(/^How sure are you\?/);
   await press(/Guess/, 'See results');
-  await screen.findByRole('link', { name: 'Retry this one' });
-  followHashLink('Retry this one');
+  await screen.findByRole('link', { name: 'Retry the missed question' });
+  followHashLink('Retry the missed question');
   expect(enterNumber('-7')).toMatch(/^Not quite\./);
 });

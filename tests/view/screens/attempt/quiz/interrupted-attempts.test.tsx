@@ -88,7 +88,7 @@ test('if two devices each take the day’s quiz, both results are listed and the
   await openPage('quiz');
   await screen.findByText(/^You got 5 of 5 today/);
   screen.getByRole('link', { name: /^5 of 5 · passed.*12:01/ });
-  screen.getByRole('link', { name: /^2 of 5 · not passed.*12:00 · doesn’t count/ });
+  screen.getByRole('link', { name: /^2 of 5 · below the pass mark.*12:00 · doesn’t count/ });
 });
 
 test.each(['check', 'exam'] as const)(
@@ -151,7 +151,7 @@ test('if it isn’t finished, it’s a fail on the day of its last answer, and t
   await answer(services, quiz, [true, true, true, true, true]);
   expect(await readQuizPart()).toMatchObject({ isDone: true, result: { right: 5 } });
   await openPage('quiz');
-  await openPage('quiz', getFragment(await screen.findByRole('link', { name: /^1 of 5 · not passed/ })));
+  await openPage('quiz', getFragment(await screen.findByRole('link', { name: /^1 of 5 · below the pass mark/ })));
   await screen.findByText(/^You stopped after 3 questions/);
 });
 
