@@ -23,7 +23,7 @@ test('a learner reads a section, reviews its cards without a server after a rest
   await site.close();
   await device.restartBrowser();
   await screen.open(site.url);
-  await screen.tap('link', /new cards/);
+  await screen.tap('link', 'Study more');
   let gradedCount = 0;
   do {
     await gradeCard(screen);

@@ -29,8 +29,10 @@ export const resetLearner = () => replaceLearner();
 export const readPlan = async () => (await learner.day()).plan;
 export const readTaskKinds = async () => (await readPlan()).tasks.map(({ kind }) => kind);
 export const readNextStepPath = async () => getCourseStepPath((await readPlan()).step!);
+/** Returns the first offer of each group. */
+const readFirstOffers = async () => (await learner.day()).offers.flatMap((group) => group.slice(0, 1));
 export const readOffers = async () =>
-  (await learner.day()).offers.map((offer) => (offer.kind === 'step' ? getCourseStepPath(offer.step) : offer.kind));
+  (await readFirstOffers()).map((offer) => (offer.kind === 'step' ? getCourseStepPath(offer.step) : offer.kind));
 export const readReviewCards = async () =>
   buildReview((await learner.day()).collection!).entries.map(({ card }) => card);
 export const changeSetting = (name: SettingName, value: string | number) => learner.set(name, value);

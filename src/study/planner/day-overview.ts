@@ -8,7 +8,7 @@ import { computePuzzleProgress } from '#study/progress/course/puzzle-progress.ts
 import { type Instant, type StudyDay, toStudyDay } from '#study/scheduling/study-day.ts';
 import { type Collection, type StudyRows, buildCollection } from './collection.ts';
 import { listCardsToRetry, countDueCards } from './due-cards.ts';
-import { type DayOffer, chooseDayOffers } from './offers.ts';
+import { type OfferGroup, listDayOffers } from './offers.ts';
 import { type DayPlan, getDayPlan, listDayPractice } from './day-plan.ts';
 import { type Practice, listPractice, practiceRules } from './practice-queue.ts';
 import { hasStudyActivity } from './recent-days.ts';
@@ -33,7 +33,8 @@ export interface DayOverview {
    * review task is open.
    */
   readonly remainingCounts: { readonly due: number; readonly fresh: number; readonly toRetry: number };
-  readonly offers: readonly DayOffer[];
+  /** What Today could suggest. `pickDayOffer` chooses one. */
+  readonly offers: readonly OfferGroup[];
   /** The number of writings with conflicting edits for the learner to resolve. The caller fills this in. */
   readonly writingConflictCount: number;
 }
@@ -72,7 +73,6 @@ const emptyDeck: Deck = {
 
 export function buildDayOverview(input: DayOverviewInput): DayOverview {
   const { modules, rows, deck, puzzleIndex, now } = input;
-  const { days, prompts } = rows;
   const today = toStudyDay(now);
   const collection = deck && buildCollection(deck, rows, today);
   // Without the course's cards, the day only has lessons.
@@ -84,16 +84,14 @@ export function buildDayOverview(input: DayOverviewInput): DayOverview {
   const unsolvedPuzzles = puzzles
     .filter((puzzle) => !computePuzzleProgress(puzzle, rows.puzzles).isSolved)
     .filter(({ id }) => !practice.some((entry) => entry.kind === 'puzzle' && entry.puzzle.id === id));
-  const outage = pickOutageOfWeek(deck?.incidents ?? [], prompts, today);
+  const outage = pickOutageOfWeek(deck?.incidents ?? [], rows.prompts, today);
   const redo = collection ? findRedo(collection) : undefined;
   const weakestIdeas = collection ? listWeakestIdeas(collection) : [];
-  const offers = chooseDayOffers({
+  const offers = listDayOffers({
     modules,
     standing: rows,
-    days,
-    now,
+    today,
     plan,
-    newCards: remaining.fresh,
     unsolved: unsolvedPuzzles,
     outage,
     redo,

@@ -1,7 +1,6 @@
 /** Tests which section or check comes next in the day's plan, using the real course. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { buildDayOverview } from '#study/planner/day-overview.ts';
-import { getCourseStepPath } from '#study/progress/course/next-step.ts';
 import { buildOutageFinishEvents } from '#study/progress/course/outages.ts';
 import {
   startSection,
@@ -94,7 +93,7 @@ describe('the course task', () => {
     await learner.check('5.1', 6);
     learner.wait(-days);
     await learner.check('5.1', 3, 3);
-    expect((await learner.day()).offers[0]).toMatchObject({ step: { openAttempt: { result: null } } });
+    expect((await learner.day()).offers[0]).toMatchObject([{ step: { openAttempt: { result: null } } }]);
   });
 
   test('is the closing section once the other sections are done, before any check', async () => {
@@ -109,7 +108,7 @@ describe('the course task', () => {
     await passCourse();
     expect([(await readPlan()).step, await readOffers()]).toEqual([
       null,
-      ['puzzle', sectionPath(closingSection), 'outage'],
+      ['outage', sectionPath(closingSection), 'puzzle'],
     ]);
     await learner.log(...buildOutageFinishEvents(deck.incidents[0]!.id, learner.today()));
     expect(await readOffers()).not.toContain('outage');
@@ -150,19 +149,11 @@ describe('the course task', () => {
     expect(await readOffers()).toContain(sectionPath(deeperSection));
   });
 
-  test('gives way to a different puzzle and deeper section on each study day once the course is passed, with easy puzzles first', async () => {
+  test('gives way to the unread sections and the puzzles, easy ones first, once the course is passed', async () => {
     await passCourse();
-    // With five minutes a day, the practice doesn't take the puzzles that would be offered.
-    await changeSetting('minutesPerDay', 5);
-    await studyFor(1);
-    const offers = [];
-    for (let visit = 0; visit < 4; visit++) {
-      offers.push(...(await learner.day()).offers);
-      await learner.finishDay();
-      learner.wait(7);
-    }
-    const puzzles = offers.flatMap((offer) => (offer.kind === 'puzzle' ? offer.puzzle : []));
-    const sections = offers.flatMap((offer) => (offer.kind === 'step' ? getCourseStepPath(offer.step) : []));
-    expect([new Set(puzzles).size, new Set(sections).size, puzzles[0]?.isEasy]).toEqual([4, 4, true]);
+    const { offers } = await learner.day();
+    const findGroup = (kind: string) => offers.find(([offer]) => offer?.kind === kind) ?? [];
+    expect(findGroup('step').length).toBeGreaterThan(1);
+    expect(findGroup('puzzle')[0]).toMatchObject({ puzzle: { isEasy: true } });
   });
 });

@@ -25,7 +25,7 @@ test('a learner who follows the course is offered every core puzzle straight aft
   const sectionIdByPuzzleId = new Map<string, string>();
   for (let step = (await readPlan()).step; step; step = (await readPlan()).step) {
     await learner.take(step);
-    const puzzle = (await learner.day()).offers.find((offer) => offer.kind === 'puzzle')?.puzzle;
+    const puzzle = (await learner.day()).offers.flat().find((offer) => offer.kind === 'puzzle')?.puzzle;
     if (puzzle && !sectionIdByPuzzleId.has(puzzle.id)) {
       sectionIdByPuzzleId.set(puzzle.id, step.kind === 'section' ? step.section.id : '');
     }

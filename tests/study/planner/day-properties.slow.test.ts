@@ -45,7 +45,7 @@ const takeNextStep = async (correctCount: number) => {
   if (step) await learner.take(step, correctCount);
 };
 const takeRedo = async () => {
-  const redo = (await learner.day()).offers.find((offer) => offer.kind === 'redo');
+  const redo = (await learner.day()).offers.flat().find((offer) => offer.kind === 'redo');
   if (redo) await learner.read(redo.module.id, redo.section.id);
 };
 

@@ -148,7 +148,7 @@ describe('the exam', () => {
   });
 
   test('is offered if it was started early and left half finished', async () => {
-    const readOffer = async () => (await learner.day()).offers.find((offer) => offer.kind === 'practice');
+    const readOffer = async () => (await learner.day()).offers.flat().find((offer) => offer.kind === 'practice');
     expect(await readOffer()).toBeUndefined();
     await learner.log(...buildOpenQuiz('exam', 3, 20));
     expect(await readOffer()).toMatchObject({ practice: { kind: 'exam', answered: 3 } });

@@ -26,7 +26,7 @@ beforeEach(async () => {
   for (const card of [...logCards, ...commitCards]) await learner.grade(card, 'review');
 });
 
-const findRedoOffer = async () => (await learner.day()).offers.find((offer) => offer.kind === 'redo');
+const findRedoOffer = async () => (await learner.day()).offers.flat().find((offer) => offer.kind === 'redo');
 
 /** On each of the next `days` days, misses the cards, gets them correct on the retry and finishes the day. */
 async function missCards(cards: readonly string[], days = 2): Promise<void> {
@@ -42,7 +42,7 @@ async function missCards(cards: readonly string[], days = 2): Promise<void> {
 
 test('the first offer is to redo the section of the weakest idea', async () => {
   await missCards([logCards[0]!, ...commitCards.slice(0, 2)]);
-  expect((await learner.day()).offers[0]).toMatchObject({
+  expect((await learner.day()).offers[0]?.[0]).toMatchObject({
     kind: 'redo',
     section: { id: 'what-counts-as-committed' },
   });
@@ -57,7 +57,7 @@ test('a redo is offered after its module’s check is failed, while the course c
   await missCards(logCards);
   const { plan, offers } = await learner.day();
   expect(plan.step?.module.id).toBe('5.3');
-  expect(offers[0]).toMatchObject({ kind: 'redo', section: { id: 'raft-copies-a-log' } });
+  expect(offers[0]?.[0]).toMatchObject({ kind: 'redo', section: { id: 'raft-copies-a-log' } });
 });
 
 test.each([

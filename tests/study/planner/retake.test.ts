@@ -138,9 +138,9 @@ describe('an attempt that can no longer be passed', () => {
     learner.wait(1);
     await learner.check('5.1', 0, 3);
     const day = await learner.day();
-    const offeredSteps = day.offers.flatMap((offer) =>
-      offer.kind === 'step' ? describeCourseStep(offer.step, day.rows) : [],
-    );
+    const offeredSteps = day.offers
+      .flat()
+      .flatMap((offer) => (offer.kind === 'step' ? describeCourseStep(offer.step, day.rows) : []));
     expect([day.plan.step?.module.id, offeredSteps]).toMatchObject(['5.2', [restartDescription]]);
   });
 });

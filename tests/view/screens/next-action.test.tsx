@@ -186,7 +186,7 @@ async function expectReviewToAgree(model: ReviewModel): Promise<string> {
 async function expectWrapUpToAgree(sectionRef: SectionRef): Promise<string> {
   const isReread = (await readDayOverview()).rows.known.has(sectionRef.section);
   await finishSection(sectionRef);
-  const { plan, rows, isDone } = await readDayOverview();
+  const { plan, rows, isDone, remainingCounts } = await readDayOverview();
   for (const module of rows.passed) expect(getMainPath()).not.toContain(`/check/${module}/`);
   const nextSection = sectionRefs[sectionRefs.indexOf(sectionRef) + 1];
   const isAheadOfPlan = !isReread && plan.open.find(({ kind }) => kind !== 'review')?.kind !== 'course';
@@ -202,19 +202,23 @@ async function expectWrapUpToAgree(sectionRef: SectionRef): Promise<string> {
   else if (nextSection?.module !== sectionRef.module && !rows.passed.has(sectionRef.module)) {
     expect(rereadingPath).toContain(`/check/${sectionRef.module}/`);
   } else if (nextSection) expect(rereadingPath).toBe(`/learn/${nextSection.module}/${nextSection.section}/`);
-  screen.getByRole('link', { name: isDone ? 'Done for today' : 'Stop here' });
+  const doneLabel = remainingCounts.due + remainingCounts.toRetry > 0 ? 'Done for now' : 'Done for today';
+  screen.getByRole('link', { name: isDone ? doneLabel : 'Stop here' });
   return isReread ? 'again' : 'first';
 }
 
 /**
  * Checks that Today, Learn, the module page and Progress all link to the plan's next section or check, if there is one.
+ * Today only has to while it's a task, because its one suggestion may be something else.
  */
 async function expectCourseToAgree(): Promise<void> {
   const { plan, rows } = await readDayOverview();
   if (!plan.step || rows.isCoursePassed) return;
   const path = getCourseStepPath(plan.step);
-  await showScreen(todayScreen);
-  await waitUntil(() => expect(document.querySelector(`section li [href^="${path}"]`)).not.toBeNull());
+  if (plan.open.some(({ kind }) => kind === 'course')) {
+    await showScreen(todayScreen);
+    await waitUntil(() => expect(document.querySelector(`section li [href^="${path}"]`)).not.toBeNull());
+  }
   await showScreen(learnScreen);
   await waitUntil(() => expect(document.querySelector('[data-next]')?.getAttribute('href')).toBe(path));
   await showScreen(moduleScreen, { module: plan.step.module.id });
@@ -331,7 +335,7 @@ test('the end of a review and Today both treat the new cards from today’s pass
   await expectReviewToAgree(await runReview([], 4));
   expect(getPageText()).toContain('6 new cards are ready');
   await showScreen(todayScreen);
-  await screen.findByRole('link', { name: /^Study more.*6 new cards/ });
+  expect((await screen.findByRole('link', { name: 'Study more' })).getAttribute('href')).toBe('/review/');
 });
 
 test('a review that runs out of time says that a missed card is left, and can continue with it', async () => {
@@ -341,9 +345,9 @@ test('a review that runs out of time says that a missed card is left, and can co
   await logAMinuteLater({ kind: 'sectionRead', ...sectionRefs[0]! });
   const model = await runReview(['again', 'again'], undefined, 60_000);
   await expectReviewToAgree(model);
-  expect(getPageText()).toContain('You have 1 card to retry.');
+  expect(getPageText()).toContain('1 missed card is left.');
   await showScreen(todayScreen);
-  expect((await screen.findByRole('link', { name: /1 card to retry/ })).getAttribute('href')).toBe('/review/#retry');
+  expect((await screen.findByRole('link', { name: 'Study more' })).getAttribute('href')).toBe('/review/#retry');
   for (const load of [model.loadRetries, model.loadMore]) {
     await load();
     expect(model.state.value.session.waiting).toHaveLength(1);

@@ -112,7 +112,7 @@ test('a course with four quizzes has no exam on any screen', async () => {
   await renderScreen(courseEndScreen, {}, services);
   await renderScreen(todayScreen, {}, services);
   await screen.findByText(/^This record is self-assessed/);
-  await screen.findByRole('list', { name: 'If you have time' });
+  await screen.findByRole('region', { name: 'If you have time' });
   expect(document.body.textContent).not.toMatch(/final exam/i);
 });
 

@@ -24,7 +24,12 @@ export interface NextAction extends ActionLink {
 }
 
 const DONE: NextAction = { label: 'Done', path: '/' };
-export const DONE_FOR_TODAY: ActionLink = { label: 'Done for today', path: '/' };
+
+/** The way out of a finished day. A button can't mention the cards that are left, so it doesn't deny them either. */
+export const getDoneLink = ({ remainingCounts: { due, toRetry } }: DayOverview): ActionLink => ({
+  label: due + toRetry > 0 ? 'Done for now' : 'Done for today',
+  path: DONE.path,
+});
 
 /** Returns the day's first open task, which is also where Today's main button leads, or "Done" if there isn't one. */
 export function getNextDayAction(day: DayOverview | null): NextAction {
@@ -46,7 +51,7 @@ function createTaskAction(task: OpenTask, day: DayOverview): NextAction {
 export function getNextCourseAction(day: DayOverview | null): NextAction {
   if (!day?.plan.step) return getNextDayAction(day);
   const stepAction = createStepAction(day.plan.step, day);
-  if (day.isDone) return { ...DONE_FOR_TODAY, ahead: stepAction };
+  if (day.isDone) return { ...getDoneLink(day), ahead: stepAction };
   const { open: openTasks } = day.plan;
   const [task] = openTasks;
   // A learner who started with a lesson can leave the review for as long as it's a lesson's turn.
@@ -70,7 +75,7 @@ export function getActionAfterSection(day: DayOverview, sectionId: string, wasRe
   );
   const nextStep = wasRead || isModulePassed ? findStepAfterSection(sectionId, modules, rows) : null;
   if (!nextStep) return getNextCourseAction(day);
-  return day.isDone ? { ...DONE_FOR_TODAY, ahead: createStepAction(nextStep, day) } : createStepAction(nextStep, day);
+  return day.isDone ? { ...getDoneLink(day), ahead: createStepAction(nextStep, day) } : createStepAction(nextStep, day);
 }
 
 /** The learner is asked once, straight after the first section that they read instead of skipping. */
@@ -98,7 +103,7 @@ export function StopStudyingButton({
   readonly action?: ActionLink | undefined;
 }): VNode | null {
   if (action?.path === DONE.path) return null;
-  return <FooterAction href={href('/')}>{day?.isDone ? DONE_FOR_TODAY.label : 'Stop here'}</FooterAction>;
+  return <FooterAction href={href('/')}>{day?.isDone ? getDoneLink(day).label : 'Stop here'}</FooterAction>;
 }
 
 /**

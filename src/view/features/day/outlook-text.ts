@@ -1,6 +1,7 @@
 /** The text on Today and at the end of a review about what isn't in today's tasks. */
 import { formatCount } from '#base/plural.ts';
 import type { Collection } from '#study/planner/collection.ts';
+import type { DayOverview } from '#study/planner/day-overview.ts';
 import { getDayPlan } from '#study/planner/day-plan.ts';
 import { skipDaysOff } from '#study/planner/days-off.ts';
 import { sumMinutes } from '#study/planner/fit-work.ts';
@@ -11,7 +12,17 @@ import { isWeekly } from '#study/planner/rhythm.ts';
 import { describeDue } from '#study/scheduling/study-day.ts';
 import { formatWeekdayAndDate } from '#view/features/formatting/format-date.ts';
 
-export function describeMoreDueCards(count: number, collection: Collection): string {
+/** Mentions the cards that today's review has left in one sentence, on the most pressing kind. Returns '' for none. */
+export function describeRemainingCards(
+  { due, toRetry, fresh }: DayOverview['remainingCounts'],
+  collection: Collection,
+): string {
+  if (due > 0) return describeMoreDueCards(due, collection);
+  if (toRetry > 0) return `${formatCount(toRetry, 'missed card is', 'missed cards are')} left.`;
+  return fresh > 0 ? `${formatCount(fresh, 'new card is', 'new cards are')} ready if you have time.` : '';
+}
+
+function describeMoreDueCards(count: number, collection: Collection): string {
   const dueText = `${formatCount(count, 'more card is', 'more cards are')} due`;
   const canWait = getDayPlan(collection).deadline?.nextDay !== null && !isBehind(collection);
   return canWait ? `${dueText}, but can wait for another day.` : `${dueText}.`;

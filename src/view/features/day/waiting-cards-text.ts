@@ -11,7 +11,7 @@ export function describeWaitingCards(collection: Collection): string {
   const dueCount = countDueCards(collection);
   if (dueCount > 0) return `${formatCount(dueCount, 'more card')} due`;
   const retryCount = listCardsToRetry(collection).length;
-  if (retryCount > 0) return `${formatCount(retryCount, 'card')} to retry`;
+  if (retryCount > 0) return `${formatCount(retryCount, 'missed card')} left`;
   const newCount = getReviewQueue(collection).entries.length;
   return newCount > 0 ? `${formatCount(newCount, 'new card')} ready` : '';
 }

@@ -24,7 +24,7 @@ import { Button } from '#view/ui/controls/button.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
 import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { Milestone } from '#view/ui/layout/milestone.tsx';
-import { describeUpcomingPlan, describeMoreDueCards } from '#view/features/day/outlook-text.ts';
+import { describeUpcomingPlan, describeRemainingCards } from '#view/features/day/outlook-text.ts';
 import { NextActionFooter, getNextDayAction } from '#view/features/day/next-action.tsx';
 import { buildReviewDots } from './review-dots.ts';
 import { describeEarlyStop } from './describe-early-stop.ts';
@@ -175,12 +175,11 @@ function describeOutlook(
   const remaining = narrowedCollection
     ? { due: countDueCards(narrowedCollection, today), fresh: 0, toRetry: listCardsToRetry(narrowedCollection).length }
     : dayOverview.remainingCounts;
-  // An open review task already counts the retries, so don't mention them twice.
-  const remainingText = describeRemainingCards(
-    reviewTask ? { ...remaining, toRetry: 0 } : remaining,
-    reviewTask ? reviewTask.cards + reviewTask.retries : 0,
-    collection,
-  );
+  const plannedCount = reviewTask ? reviewTask.cards + reviewTask.retries : 0;
+  const remainingText =
+    plannedCount > 0
+      ? `Today’s review has ${formatCount(plannedCount, 'card')} left.`
+      : describeRemainingCards(remaining, collection);
   const describeNextDue = (): string =>
     filter
       ? describeNextFilteredReview(collection, filter)
@@ -202,24 +201,6 @@ function getEndStatus(
   if (hasCardsLeft) return 'Done for now';
   if (isFiltered) return hasReviewed ? 'Done with these cards' : 'None of these cards is due';
   return hasReviewed ? 'Today’s cards are done' : 'Nothing is due';
-}
-
-/**
- * Describes the cards that are left, or returns '' if there are none. `plannedCount` is how many today's plan still
- * requires.
- */
-function describeRemainingCards(
-  { due: dueCount, fresh: newCount, toRetry: retryCount }: DayOverview['remainingCounts'],
-  plannedCount: number,
-  collection: Collection,
-): string {
-  const sentences = [
-    plannedCount > 0 && `Today’s review has ${formatCount(plannedCount, 'card')} left.`,
-    dueCount > 0 && describeMoreDueCards(dueCount, collection),
-    retryCount > 0 && `You have ${formatCount(retryCount, 'card')} to retry.`,
-    newCount > 0 && `${formatCount(newCount, 'new card is', 'new cards are')} ready if you have time.`,
-  ];
-  return sentences.filter(Boolean).join(' ');
 }
 
 function describeNextPlannedReview(collection: Collection): string {

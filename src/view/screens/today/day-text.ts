@@ -8,7 +8,7 @@ import { isBehind } from '#study/planner/pace.ts';
 import { isReviewExpected } from '#study/planner/return-days.ts';
 import { buildStudyMoreReview } from '#study/planner/review.ts';
 import { findCourseFinishingPass, isAttemptListed } from '#study/progress/course/standing.ts';
-import { describeUpcomingPlan, describeMoreDueCards } from '#view/features/day/outlook-text.ts';
+import { describeUpcomingPlan, describeRemainingCards } from '#view/features/day/outlook-text.ts';
 import { STUDY_MORE_LINK, type ActionLink } from '#view/features/day/task-labels.ts';
 import { formatWeekday } from '#view/features/formatting/format-date.ts';
 import { describeMovedWork } from './moved-work-text.ts';
@@ -48,21 +48,23 @@ function describeDaysAhead({ plan, collection, remainingCounts }: DayOverview): 
   }
   // "Them" refers to the headline, "Cards not downloaded yet".
   if (!collection) return 'Go online to download them.';
-  if (remainingCounts.due > 0) return describeMoreDueCards(remainingCounts.due, collection);
   // A deadline's last day doesn't look past it.
-  return deadline?.nextDay === null ? '' : describeUpcomingPlan(collection);
+  const isLastDay = deadline?.nextDay === null;
+  return describeRemainingCards(remainingCounts, collection) || (isLastDay ? '' : describeUpcomingPlan(collection));
 }
 
 /** Returns the links for the low-emphasis buttons below the primary one. */
 export const getSecondaryLinks = (day: DayOverview): readonly ActionLink[] =>
   [getReviewLink(day), getCourseLink(day)].filter((link) => link !== null);
 
-/** Offers five cards in place of a long review. If the review isn't the next task, it offers any other due cards. */
+/** Offers five cards in place of a long review. If the review isn't the next task, it offers any cards that are left. */
 function getReviewLink({ plan, collection, remainingCounts, today }: DayOverview): ActionLink | null {
   const [firstTask] = plan.open;
   if (!collection) return null;
   if (firstTask?.kind === 'review') return firstTask.cards > LONG_REVIEW_CARDS ? FIVE_CARDS_LINK : null;
   if (remainingCounts.due > 0) return STUDY_MORE_LINK;
+  if (remainingCounts.toRetry > 0) return { ...STUDY_MORE_LINK, path: '/review/#retry' };
+  if (remainingCounts.fresh > 0) return { ...STUDY_MORE_LINK, path: '/review/' };
   // With weekly reviews, offer to review cards ahead of the next review day. The cutoff is today with daily reviews,
   // and on the weekly review day itself.
   if (getDueCutoffDay(collection) === today) return null;

@@ -26,15 +26,13 @@ export function buildTaskRow(task: Task, day: DayOverview): TaskRow {
     case 'practice':
       return { ...describeTask(task, day.rows), minutes: task.minutes, isDone: false };
     case 'reviewDone': {
-      const { toRetry } = day.remainingCounts;
       const note = [
         task.cards > 0 && formatCount(task.cards, 'card'),
         task.prompts > 0 && `${formatCount(task.prompts, 'concept')} explained`,
-        toRetry > 0 && `${formatCount(toRetry, 'card')} to retry`,
       ]
         .filter(Boolean)
         .join(' · ');
-      return { title: REVIEW_TITLE, note, ...(toRetry > 0 && { path: '/review/#retry' }), minutes: 0, isDone: true };
+      return { title: REVIEW_TITLE, note, minutes: 0, isDone: true };
     }
     case 'practiceDone':
       return buildPracticeDoneRow(task.handled, day);

@@ -31,5 +31,5 @@ test('a screen that says that the review is over also counts the cards that are 
 
 test('a screen that says that the review is over also counts the cards to retry', async () => {
   await learner.grade(deck.cards[0]!.id, 'review', 'again');
-  await expectEveryScreenToSay('1 card to retry');
+  await expectEveryScreenToSay('1 missed card left');
 });

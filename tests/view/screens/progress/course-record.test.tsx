@@ -12,7 +12,7 @@ import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fa
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { buildFinishedQuiz } from '#tests/support/quiz-events.ts';
 import { appendTestEvents, appendGrade } from '#tests/support/studying.ts';
-import { chooseDayOffers } from '#study/planner/offers.ts';
+import { listDayOffers } from '#study/planner/offers.ts';
 import { buildStandingFromRows } from '#tests/support/standing.ts';
 
 const passEvent: EventBody = { kind: 'checkFinished', attempt: 'one', module: '9.1', right: 9, of: 10, passed: true };
@@ -199,19 +199,17 @@ test('Today offers deeper sections in the same order, and a later pass doesn’t
   ];
   const plan = { tasks: [], open: [], step: null, isDayOff: false, isBackFromBreak: false, deadline: null };
   const chooseOffers = (...readSectionIds: string[]) =>
-    chooseDayOffers({
+    listDayOffers({
       modules,
       standing: buildStandingFromRows(modules, readSectionIds.map(buildReadRow), checks),
       plan,
-      days: [],
-      now: { at: 0, offset: 0 },
-      newCards: 0,
+      today: 0,
       redo: undefined,
       weakestIdeas: [],
       practice: undefined,
       unsolved: [],
       outage: undefined,
-    });
+    }).map(([first]) => first);
   expect(chooseOffers()).toMatchObject([{ step: { section: { id: 'added' } } }]);
   expect(chooseOffers('added', 'steps')).toMatchObject([{ step: { section: { id: 'text-a' } } }]);
 });

@@ -156,14 +156,16 @@ test('Today lists the tasks with their minutes, the button opens the first unfin
   for (const { id } of (await services.content.deck()).cards) {
     await appendGrade(services, id, id === 'ferry-needs-two' ? 'again' : 'good');
   }
-  await screen.findByRole('link', { name: 'Today’s review 3 cards · 1 card to retry (done)' });
+  expect(await findLinkPath('Study more')).toBe('/review/#retry');
   screen.getByRole('heading', { name: '8 minutes left' });
   expect(await findLinkPath(/^Take the .* quiz$/)).toBe('/quiz/crossing/#start');
   await appendEvents(...buildFinishedQuiz('quiz-crossing', 4));
   expect(await findLinkPath('Start check')).toBe('/check/9.1/');
   await appendEvents(...buildCheckEvents(true));
   await screen.findByRole('heading', { name: 'Done for today' });
-  screen.getByText('Tomorrow takes about 1 minute.');
+  screen.getByText('1 missed card is left.');
+  await appendGrade(services, 'ferry-needs-two');
+  await screen.findByText('Tomorrow takes about 1 minute.');
   expect(await findLinkPath('See where you stand')).toBe('/you/finished/');
 });
 
@@ -331,7 +333,7 @@ test.each([
   expect(screen.getByRole('link', { name: 'Just five cards' }).getAttribute('href')).toBe('/review/#5');
 });
 
-test('a finished review with nothing to retry isn’t a link', async () => {
+test('a finished review isn’t a link', async () => {
   await appendGrade(services, 'ferry-needs-two');
   await renderToday();
   expect((await screen.findByText('Today’s review')).closest('a')).toBeNull();
@@ -340,15 +342,16 @@ test('a finished review with nothing to retry isn’t a link', async () => {
 test('the ring has a node for each card of the day, and lights those that are done', async () => {
   services = fakeServices(fixtureContent(withManyCards(6)));
   await appendEvents(sectionReadEvent);
+  services.advanceTime({ days: 1 });
   await appendEvents(
     createCardGradedEvent(await unwrapValue(previewGrades(services, 'watch-1', 1)), 'good', 'review', 3000),
   );
   await renderToday();
-  const ring = (await screen.findByRole('link', { name: /5 new cards/ })).querySelector('svg');
+  const ring = (await screen.findByRole('link', { name: 'Review 5 cards' })).closest('section')?.querySelector('svg');
   // Every card has a plain circle. A lit node has a second circle on top, which has `data-step`.
   expect(ring?.querySelectorAll('circle[cx]:not([data-step])')).toHaveLength(6);
   expect(ring?.querySelectorAll('circle[data-step]')).toHaveLength(1);
-  expect(ring?.textContent).toBe('5');
+  expect(ring?.textContent).toBe('5cards');
 });
 
 /** Builds the events that set a deadline for module 9.1, `days` days from today. */
@@ -408,7 +411,7 @@ test('after the course, a day without cards asks for nothing, and only offers th
   await renderTodayWithOutages();
   await screen.findByRole('heading', { name: 'Nothing is due' });
   expect(
-    within(screen.getByRole('list', { name: 'If you have time' }))
+    within(screen.getByRole('region', { name: 'If you have time' }))
       .getByRole('link')
       .getAttribute('href'),
   ).toMatch(/^\/outages\//);

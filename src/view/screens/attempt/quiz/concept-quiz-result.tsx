@@ -13,7 +13,7 @@ import { toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
 import { useServices } from '#device/services/services.ts';
 import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import {
-  DONE_FOR_TODAY,
+  getDoneLink,
   getNextDayAction,
   NextActionButton,
   StopStudyingButton,
@@ -76,7 +76,7 @@ function chooseAction(
 ): NextAction {
   if (day?.plan.open.length) return getNextDayAction(day);
   const action = findFollowUp(mastery, section);
-  return day?.isDone ? { ...DONE_FOR_TODAY, ahead: action } : action;
+  return day?.isDone ? { ...getDoneLink(day), ahead: action } : action;
 }
 
 function findFollowUp(mastery: ConceptMastery | undefined, section: MissedSection | undefined): NextAction {

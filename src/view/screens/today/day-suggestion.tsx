@@ -1,14 +1,10 @@
 import type { VNode } from 'preact';
 import { assert } from '#base/assert.ts';
-import { formatCount } from '#base/plural.ts';
 import type { DayOverview } from '#study/planner/day-overview.ts';
-import type { DayOffer } from '#study/planner/offers.ts';
-import { buildReview } from '#study/planner/review.ts';
-import type { RevisionOffer } from '#study/planner/revision-offers.ts';
+import { type DayOffer, pickDayOffer } from '#study/planner/offers.ts';
 import { estimateStepMinutes } from '#study/planner/work.ts';
 import { buildSectionStep } from '#study/progress/course/next-step.ts';
 import { findOpenGoal } from '#study/progress/course/puzzle-progress.ts';
-import { estimateReviewMinutes } from '#study/scheduling/review-time.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Tile } from '#view/ui/drawing/tile.tsx';
 import { getPracticeView } from '#view/features/day/practice-views.ts';
@@ -16,33 +12,22 @@ import { hasLostAttempt, describeCourseStep } from '#view/features/day/task-labe
 import { describeEvidence, getIdeaPath, getIdeasPracticeLink } from '#view/features/weak-ideas/weak-idea-text.ts';
 import type { DayProps } from './day-list.tsx';
 import styles from './returning.module.css';
-import {
-  buildCardsRing,
-  TaskIllustrationView,
-  getStepIllustration,
-  type TaskIllustration,
-} from './task-illustration.tsx';
+import { TaskIllustrationView, getStepIllustration, type TaskIllustration } from './task-illustration.tsx';
 
-/** Optional activities beyond today's plan. */
-export function DayOffers({ day, drawings }: DayProps): VNode | null {
-  if (day.offers.length === 0) return null;
+/** One optional activity beyond today's plan. */
+export function DaySuggestion({ day, drawings }: DayProps): VNode | null {
+  const offer = pickDayOffer(day);
+  if (!offer) return null;
+  const { module, illustration, kicker, title, note, path } = buildOfferTile(offer, day);
   return (
-    <section class={styles.offers}>
+    <section class={styles.suggestion} aria-label="If you have time">
       <h2>If you have time</h2>
-      <ul aria-label="If you have time">
-        {day.offers
-          .map((offer) => buildOfferTile(offer, day))
-          .map(({ module, illustration, kicker, title, note, path }) => (
-            <li key={path}>
-              <Tile
-                href={href(path)}
-                hue={day.modules.find(({ id }) => id === module)?.hue}
-                picture={<TaskIllustrationView illustration={illustration} drawings={drawings} isSmall />}
-                {...{ kicker, title, note }}
-              />
-            </li>
-          ))}
-      </ul>
+      <Tile
+        href={href(path)}
+        hue={day.modules.find(({ id }) => id === module)?.hue}
+        picture={<TaskIllustrationView illustration={illustration} drawings={drawings} isSmall />}
+        {...{ kicker, title, note }}
+      />
     </section>
   );
 }
@@ -98,15 +83,6 @@ function buildOfferTile(offer: DayOffer, day: DayOverview): OfferTile {
       if (hasLostAttempt(step, day.rows)) return { ...tile, kicker: `New attempt · ${duration}`, note };
       return { ...tile, kicker: `${isStarted ? 'Continue' : stepLabel} · ${duration}` };
     }
-    case 'newCards': {
-      const queuedCards = day.collection ? buildReview(day.collection).entries : [];
-      const retryCount = queuedCards.length - offer.cards;
-      const title =
-        formatCount(offer.cards, 'new card') +
-        (retryCount > 0 ? ` and ${formatCount(retryCount, 'retry', 'retries')}` : '');
-      const kicker = `Study more · ${estimateReviewMinutes(queuedCards.length)} min`;
-      return { illustration: buildCardsRing(day, queuedCards), kicker, title, path: '/review/' };
-    }
     case 'puzzle': {
       const { id, module, title } = offer.puzzle;
       const note = findOpenGoal(offer.puzzle, day.rows.puzzles);
@@ -120,7 +96,10 @@ function buildOfferTile(offer: DayOffer, day: DayOverview): OfferTile {
   }
 }
 
-function buildRevisionTile({ kind, module }: RevisionOffer, day: DayOverview): OfferTile {
+function buildRevisionTile(
+  { kind, module }: Extract<DayOffer, { kind: 'cram' | 'sheet' }>,
+  day: DayOverview,
+): OfferTile {
   const tile = { kicker: 'Before your deadline', module: module?.id };
   if (kind === 'sheet') {
     const illustration = `section:${module.sections[0]?.id}`;
