@@ -84,10 +84,11 @@ const takeQuizTwice: Study = async (learner, course) => {
   return hash;
 };
 
-const passQuizLongAgo: Study = async (learner, course) => {
+const failAfterPass: Study = async (learner, course) => {
   learner.goTo(34);
   await passQuiz(learner, course);
   learner.goTo(0);
+  return failQuiz(learner, course);
 };
 
 const takeFirstExam: Study = async (learner, course) =>
@@ -115,6 +116,7 @@ export const quizScenes: readonly ScreenshotScene[] = [
   },
   { name: 'quiz-passed', path: sceneQuizPath, study: passQuiz, readyText: 'Passed: 4 of 5' },
   { name: 'quiz-not-passed', path: sceneQuizPath, study: failQuiz, readyText: 'Not passed: 2 of 5' },
+  { name: 'quiz-failed-retake', path: sceneQuizPath, study: failAfterPass, readyText: 'pass still counts' },
   { name: 'quiz-lost', path: sceneQuizPath, study: loseQuiz, readyText: 'can no longer' },
   { name: 'quiz-outscored', path: sceneQuizPath, study: takeQuizTwice, readyText: 'that result counts' },
   {
@@ -123,8 +125,6 @@ export const quizScenes: readonly ScreenshotScene[] = [
     study: async (learner, course) => void (await takeQuizTwice(learner, course)),
     readyText: 'Your attempts',
   },
-  { name: 'concept-retake', path: `concepts/${CONCEPT_ID}/`, study: passQuizLongAgo, readyText: 'Quiz due again' },
-  { name: 'quizzes-retake', path: 'practise/questions/', study: passQuizLongAgo, readyText: 'Quiz due again' },
   { name: 'exam-start', path: 'exam/', readyText: 'no pass mark' },
   {
     name: 'exam-question',
@@ -135,6 +135,12 @@ export const quizScenes: readonly ScreenshotScene[] = [
   },
   { name: 'exam-first-result', path: 'exam/', study: takeFirstExam, readyText: 'You got 12 of 20' },
   { name: 'exam-second-result', path: 'exam/', study: takeSecondExam, readyText: 'You got 16 of 20' },
+  {
+    name: 'exam-missed-case',
+    path: 'exam/',
+    study: async (learner, course) => `${await takeQuiz(learner, await loadExam(course), { missed: [20, 21] })}/21`,
+    readyText: 'Next mistake',
+  },
   { name: 'mixed-first-visit', path: 'practise/mixed/', readyText: 'No questions yet' },
   {
     name: 'mixed-question',

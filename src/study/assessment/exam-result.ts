@@ -1,4 +1,4 @@
-/** Breaks down an exam's result by key concept, and finds the section with the most misses. */
+/** Breaks down an exam's result by key concept, and by the sections that teach its misses. */
 import { groupBy } from '#base/group-by.ts';
 import type { AssessedConcept, Assessment } from './assessment.ts';
 import type { Attempt } from './attempt.ts';
@@ -33,18 +33,18 @@ export function listConceptResults(
 
 export const countMisses = ({ answers }: ConceptResult): number => answers.length - countRight(answers);
 
-/** Returns the section that teaches the most missed questions. `sections` is in course order, which breaks a tie. */
-export function findMostMissedSection<Section extends { readonly id: string }>(
+/** Lists the sections that teach the missed questions, most misses first. `sections` is in course order, for ties. */
+export function countMissesBySection<Section extends { readonly id: string }>(
   attempt: Attempt,
   assessment: Assessment,
   sections: readonly Section[],
-): { readonly section: Section; readonly missCount: number } | undefined {
+): readonly { readonly section: Section; readonly missCount: number }[] {
   const misses = listAnswersBySection(attempt, assessment).filter(({ isRight }) => !isRight);
   const missesBySection = groupBy(misses, ({ section }) => section);
   return sections
     .map((section) => ({ section, missCount: missesBySection.get(section.id)?.length ?? 0 }))
     .filter(({ missCount }) => missCount > 0)
-    .sort((a, b) => b.missCount - a.missCount)[0];
+    .sort((a, b) => b.missCount - a.missCount);
 }
 
 const selectAnswers = ({ answers }: Attempt, { id }: AssessedConcept): ConceptResult['answers'] =>

@@ -41,7 +41,7 @@ test('a quiz works offline from the keyboard, and announces each question, each 
   await open(page, 'quiz/raft/');
   const answers = await takeQuiz(page, 1, keyboard);
   await expectFocusOn(page, 'Passed: 4 of 5');
-  await expect(page.locator(':focus')).toHaveAccessibleDescription(/due again in 30 days/);
+  await expect(page.locator(':focus')).toHaveAccessibleDescription(/counts towards mastering/);
   expect(await findAxeViolations(page, { resultTypes: ['violations'] })).toEqual([]);
 
   const miss = answers.find(({ isCorrect }) => !isCorrect)!;

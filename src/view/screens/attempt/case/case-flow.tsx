@@ -6,6 +6,8 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { HistoryStateKey } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
+import { Button } from '#view/ui/controls/button.tsx';
+import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { getCaseNoteKey } from '#view/features/notes/note.ts';
 import { useWriting } from '#view/features/writing/use-writing.ts';
 import type { CaseProps } from './case-props.ts';
@@ -25,7 +27,7 @@ interface CasePlace {
 const CASE_PLACE: HistoryStateKey<CasePlace> = { name: 'casePlace' };
 
 export function CaseFlow(props: CaseProps): VNode {
-  const { model, attempt, openCase, end } = props;
+  const { model, attempt, openCase, end, isFixOptional } = props;
   const { item, given } = openCase;
   const noteKey = getCaseNoteKey(item.id, attempt.attempt);
   const note = useWriting('note', noteKey);
@@ -46,7 +48,13 @@ export function CaseFlow(props: CaseProps): VNode {
       onChoose={(fix) => changePlace({ fix })}
       onBack={showVerdict}
     >
-      {end}
+      {place.fix === undefined && !isFixOptional ? (
+        <StudyFooter canScroll>
+          <Button onClick={() => changePlace({ fix: null })}>Skip</Button>
+        </StudyFooter>
+      ) : (
+        end
+      )}
     </FixStep>
   ) : (
     <VerdictStep {...props} note={note} onContinue={() => changePlace({ isFixing: true })} />

@@ -11,4 +11,6 @@ export interface CaseProps {
   readonly openCase: OpenItem<CaseItem>;
   /** The footer of the last step. */
   readonly end?: ComponentChildren;
+  /** Shows `end` from the verdict on, so that a case doesn't interrupt a walk through the exam's mistakes. */
+  readonly isFixOptional?: boolean;
 }

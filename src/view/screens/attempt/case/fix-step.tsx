@@ -7,7 +7,6 @@ import { AnswerButtons } from '#view/ui/answers/answer-buttons.tsx';
 import { AnsweredRow } from '#view/ui/answers/answered-options.tsx';
 import { Button } from '#view/ui/controls/button.tsx';
 import { useFocus } from '#view/ui/layout/focus.ts';
-import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import { Choice, DesignDisclosure, Requirements, ReviewComment, StepHeading, StepLayout } from './case-parts.tsx';
 import styles from './case.module.css';
 
@@ -16,9 +15,9 @@ interface FixStepProps {
   readonly flaw: CaseFlaw;
   /** It's `undefined` until the learner has chosen, and `null` if they skipped the choice. */
   readonly chosenId: string | null | undefined;
-  readonly onChoose: (id: string | null) => void;
+  readonly onChoose: (id: string) => void;
   readonly onBack: () => void;
-  /** The footer for after the choice. */
+  /** The footer. */
   readonly children: ComponentChildren;
 }
 
@@ -50,13 +49,7 @@ export function FixStep({ item, flaw, chosenId, onChoose, onBack, children }: Fi
           </div>
         </div>
       </StepLayout>
-      {chosenId === undefined ? (
-        <StudyFooter canScroll>
-          <Button onClick={() => onChoose(null)}>Skip</Button>
-        </StudyFooter>
-      ) : (
-        children
-      )}
+      {children}
     </>
   );
 }

@@ -26,7 +26,8 @@ interface VerdictStepProps extends CaseProps {
 }
 
 /** Plays out the failure beside the learner's words. A sound design has no fixes, so this is its last step. */
-export function VerdictStep({ model, attempt, openCase, note, end, onContinue }: VerdictStepProps): VNode {
+export function VerdictStep(props: VerdictStepProps): VNode {
+  const { model, attempt, openCase, note, end, isFixOptional, onContinue } = props;
   const id = useId();
   const { item, draft } = openCase;
   const { assessment, questionHistory } = model.state.value;
@@ -36,6 +37,7 @@ export function VerdictStep({ model, attempt, openCase, note, end, onContinue }:
   const comesBack = !isRight && willMissReturn(questionHistory.caseRecords, item.id, attempt.day);
   const whyFine = item.sentences.find((sentence) => sentence.id === pick)?.why;
   const lessonUrl = href(getParagraphPath(item.teaches, item.module));
+  const isFixNext = item.flaw && !isFixOptional;
   return (
     <>
       <StepLayout step="verdict" picture={item.story.picture}>
@@ -76,9 +78,10 @@ export function VerdictStep({ model, attempt, openCase, note, end, onContinue }:
           <ReviewComment item={item} id={`${id}-lesson`} />
         )}
         {comesBack && <p class="quiet">This case will come back once, on a later day.</p>}
-        <Folds item={item} shownIds={[pick, key]} lessonUrl={item.flaw ? undefined : lessonUrl} />
+        {item.flaw && isFixOptional && <Button onClick={onContinue}>Choose a fix</Button>}
+        <Folds item={item} shownIds={[pick, key]} lessonUrl={isFixNext ? undefined : lessonUrl} />
       </StepLayout>
-      {item.flaw ? (
+      {isFixNext ? (
         <StudyFooter canScroll secondary={<FooterAction href={lessonUrl}>See the section</FooterAction>}>
           <Button variant="go" onClick={onContinue}>
             Choose a fix

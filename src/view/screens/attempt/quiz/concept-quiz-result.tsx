@@ -26,7 +26,7 @@ import { OtherResults } from '../attempt-history.tsx';
 import type { AttemptModel } from '../attempt-model.ts';
 import type { AttemptState } from '../attempt-state.ts';
 import { describeChange } from '../compare-attempts.ts';
-import { findSectionToStudy, type MissedSection } from './missed-section.ts';
+import { listMissedSections, type MissedSection } from './missed-section.ts';
 import { QuizResult } from './quiz-result.tsx';
 import styles from './result.module.css';
 
@@ -49,7 +49,7 @@ export function ConceptQuizResult({ model, attempt, concept, modules, day }: Con
   const state = model.state.value;
   const { right, of, passed } = attempt.result ?? {};
   const title = `${passed ? 'Passed' : 'Not passed'}: ${right} of ${of}`;
-  const section = passed ? undefined : findSectionToStudy(attempt, state, modules);
+  const section = passed ? undefined : listMissedSections(attempt, state, modules)[0];
   const action = day === undefined ? undefined : chooseAction(day, mastery, section);
   return (
     <>
@@ -85,17 +85,21 @@ function findFollowUp(mastery: ConceptMastery | undefined, section: MissedSectio
     return { label: 'Solve the puzzle', path: `/puzzles/${part.puzzle.id}/?from=today`, minutes: PUZZLE_MINUTES };
   }
   if (!section) return { label: 'More quizzes', path: QUIZZES_LINK.path };
-  return { label: section.isDone ? 'Reread the lesson' : 'Read the lesson', path: section.path };
+  return { label: section.isDone ? 'Reread the section' : 'Read the section', path: section.path };
 }
 
 function describeResult(attempt: DatedAttempt, state: AttemptState, today: StudyDay): string {
   const change = describeChange(attempt, findPreviousAttempt(attempt, state.attempts ?? []), today);
   if (attempt.isOutscored) return change;
+  const counted = findLatestResult(state.quizHistory, state.assessment.topic, today);
+  if (!attempt.result?.passed && counted?.passed && counted.day < attempt.day) {
+    return `${change} Your earlier pass still counts.`.trim();
+  }
   if (hasLapsed(state.quizHistory, attempt, today)) {
     return `You stopped after ${formatCount(attempt.answers.length, 'question')}, when you could no longer get ${MIN_CORRECT_TO_PASS_QUIZ} right.`;
   }
   if (isSuperseded(attempt, state, today)) return `${change} You’ve retaken this quiz since.`.trim();
-  if (attempt.result?.passed) return change;
+  if (attempt.result?.passed) return `${change} This counts towards mastering the concept.`.trim();
   const retake = attempt.day === today ? ', and you can retake it on your next study day' : '';
   return `${change} You need ${MIN_CORRECT_TO_PASS_QUIZ} right to pass${retake}.`.trim();
 }

@@ -1,32 +1,23 @@
 import type { VNode } from 'preact';
 import { formatCount } from '#base/plural.ts';
-import type { Collection } from '#study/planner/collection.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { RowList } from '#view/features/page/collapsible-row.tsx';
-import { WeakestIdeas } from '#view/features/weak-ideas/weakest-ideas.tsx';
 import type { MissedSection } from './missed-section.ts';
 
-interface ExamAdviceProps {
-  readonly collection: Collection;
-  readonly section: MissedSection | undefined;
-}
-
-/**
- * What to do after the exam, as things stand now. `section` has the most of its mistakes, and is only suggested if it's
- * unread, because those mistakes don't make an idea weak yet.
- */
-export function ExamAdvice({ collection, section }: ExamAdviceProps): VNode {
+/** The sections behind this attempt's mistakes. Weak spots would also count other days', and disagree with the table. */
+export function ExamAdvice({ sections }: { readonly sections: readonly MissedSection[] }): VNode | null {
+  if (sections.length === 0) return null;
   return (
-    <>
-      <WeakestIdeas collection={collection} heading="h3" isPrimary={false} />
-      {section?.isDone === false && (
-        <RowList>
-          <LinkRow href={href(section.path)} end={`${section.minutes} min`}>
-            Read “{section.title}”, which covers {formatCount(section.missCount, 'mistake')}
+    <section class="stack tight">
+      <h3>What to {sections.every(({ isDone }) => isDone) ? 'reread' : 'read'}</h3>
+      <RowList>
+        {sections.map(({ path, title, missCount }) => (
+          <LinkRow key={path} href={href(path)} end={formatCount(missCount, 'mistake')}>
+            {title}
           </LinkRow>
-        </RowList>
-      )}
-    </>
+        ))}
+      </RowList>
+    </section>
   );
 }

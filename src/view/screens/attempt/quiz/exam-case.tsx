@@ -14,7 +14,7 @@ const NOT_DOWNLOADED_MESSAGE =
 export const ExamCase = (props: CaseProps): VNode => (
   <Deferred
     load={loadCaseFlow}
-    props={props}
+    props={{ ...props, isFixOptional: true }}
     ifMissing={
       <p role="alert">
         <DownloadFailureText offlineMessage={NOT_DOWNLOADED_MESSAGE} />

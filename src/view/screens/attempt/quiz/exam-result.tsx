@@ -18,7 +18,7 @@ import type { AttemptModel } from '../attempt-model.ts';
 import { describeChange } from '../compare-attempts.ts';
 import { ExamAdvice } from './exam-advice.tsx';
 import { ExamTable } from './exam-table.tsx';
-import { findSectionToStudy } from './missed-section.ts';
+import { listMissedSections } from './missed-section.ts';
 import { ResultHeader } from './result-header.tsx';
 
 interface ExamResultProps {
@@ -27,7 +27,7 @@ interface ExamResultProps {
   readonly modules: readonly ModuleSummary[];
 }
 
-/** Shows the exam's score, what to do next, and each concept's result beside the previous attempt's. */
+/** Shows the exam's score, each concept's result beside the previous attempt's, and what to reread. */
 export function ExamResult({ model, attempt, modules }: ExamResultProps): VNode {
   const today = toStudyDay(useServices().clock.now());
   const day = useTodayOverview();
@@ -35,14 +35,12 @@ export function ExamResult({ model, attempt, modules }: ExamResultProps): VNode 
   const { right = 0, of = 0 } = attempt.result ?? {};
   const previous = findPreviousAttempt(attempt, state.attempts ?? []);
   const results = listConceptResults(state.assessment, attempt, previous);
-  const summary = `${describeChange(attempt, previous, today)} ${describeMistakes(results)}`.trim();
+  const summary = `${describeChange(attempt, previous, today)} ${describeMistakes(attempt, results)}`.trim();
   return (
     <>
       <ResultHeader model={model} attempt={attempt} title={`You got ${right} of ${of}`} summary={summary} />
-      {day?.collection && (
-        <ExamAdvice collection={day.collection} section={findSectionToStudy(attempt, state, modules)} />
-      )}
       <ExamTable {...{ attempt, previous, results, modules, today }} />
+      <ExamAdvice sections={listMissedSections(attempt, state, modules)} />
       <OtherResults model={model} />
       <ExamFooter attempt={attempt} day={day} hasSeenAnswers={typeof state.previousPage === 'number'} />
     </>
@@ -79,11 +77,14 @@ function ExamFooter({ attempt, day, hasSeenAnswers }: ExamFooterProps): VNode {
   );
 }
 
-function describeMistakes(results: readonly ConceptResult[]): string {
+function describeMistakes({ answers }: DatedAttempt, results: readonly ConceptResult[]): string {
   const names = results.filter((result) => countMisses(result) > 0).map(({ concept }) => concept.name);
-  if (names.length === 0) return 'You got every question right.';
+  const caseCount = answers.filter((answer) => isCaseAnswer(answer) && !answer.isRight).length;
+  const cases = caseCount > 0 ? `missed ${formatCount(caseCount, 'case')}` : '';
+  if (names.length === 0)
+    return cases ? `You ${cases}, which doesn’t affect your score.` : 'You got every question right.';
   const concepts = names.length > MAX_NAMED_CONCEPTS ? formatCount(names.length, 'concept') : formatList(names);
-  return `Your mistakes were in ${concepts}.`;
+  return `Your mistakes were in ${concepts}${cases && `, and you ${cases}`}.`;
 }
 
 const MAX_NAMED_CONCEPTS = 2;

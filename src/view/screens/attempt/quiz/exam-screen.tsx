@@ -13,6 +13,7 @@ import { AttemptFrame } from '../attempt-frame.tsx';
 import { AttemptHistory } from '../attempt-history.tsx';
 import { createAttemptModel, type AttemptModel } from '../attempt-model.ts';
 import { ExamCase, preloadExamCase } from './exam-case.tsx';
+import styles from './exam-screen.module.css';
 import { ExamResult } from './exam-result.tsx';
 import { loadConceptBanks } from './load-assessment.ts';
 import { StartHeader } from './start-header.tsx';
@@ -67,8 +68,15 @@ function ExamStart({ model }: { readonly model: AttemptModel }): VNode {
       <StartHeader count={itemCount} attempt={openAttempt} title="See what you know">
         {answeredCount > 0
           ? `You’ve answered ${answeredCount} of ${openAttempt?.items.length}. You’ll see the answers at the end.`
-          : `There are two questions on each key concept${ending}. The exam takes about ${estimateExamMinutes(itemCount, caseCount)} minutes. You can’t change an answer, and you see the results at the end. There’s no pass mark or time limit, but a miss makes a passed quiz due again, and its concept isn’t mastered until you retake it.`}
+          : `There are two questions on each concept${ending}.`}
       </StartHeader>
+      {answeredCount === 0 && (
+        <ul class={styles.rules}>
+          <li>It takes about {estimateExamMinutes(itemCount, caseCount)} minutes.</li>
+          <li>There’s no pass mark or time limit.</li>
+          <li>Answers are final, and marked at the end.</li>
+        </ul>
+      )}
       <AttemptHistory model={model} />
       <StudyFooter
         isCentred={answeredCount === 0}

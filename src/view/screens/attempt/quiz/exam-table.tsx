@@ -63,7 +63,7 @@ export function ExamTable({ attempt, previous, results, modules, today }: ExamTa
         </tbody>
       </table>
       {!attempt.isOutscored && results.some((result) => countMisses(result) > 0) && (
-        <p class="quiet">Your reviews bring back your mistakes, once you’ve read their lessons.</p>
+        <p class="quiet">Your reviews bring back your mistakes, once you’ve read their sections.</p>
       )}
     </div>
   );

@@ -85,7 +85,7 @@ function QuizStart({
       <StartHeader count={ITEMS_PER_QUIZ} attempt={openAttempt} title={concept.name}>
         {todaysResult
           ? `You got ${todaysResult.right} of ${todaysResult.of} today. You can take this quiz again on your next study day.`
-          : describeRules(openAttempt)}
+          : describeRules(openAttempt, latestResult?.passed === true)}
       </StartHeader>
       <UnreadSections ids={unreadIds} modules={modules} />
       <AttemptHistory model={model} />
@@ -121,12 +121,13 @@ function UnreadSections({
   );
 }
 
-function describeRules(openAttempt: Attempt | undefined): string {
+function describeRules(openAttempt: Attempt | undefined, isPassed: boolean): string {
   if (!openAttempt?.answers.length) {
-    return `Get ${MIN_CORRECT_TO_PASS_QUIZ} of ${ITEMS_PER_QUIZ} right to pass. You can take it once a day, and your latest result counts.`;
+    if (isPassed) return 'You’ve passed this quiz, and a retake can’t undo that. You can take it once a day.';
+    return `Get ${MIN_CORRECT_TO_PASS_QUIZ} of ${ITEMS_PER_QUIZ} right to pass. You can take it once a day.`;
   }
   const progress = `You’ve answered ${openAttempt.answers.length} of ${openAttempt.items.length}`;
   return canStillPassQuiz(openAttempt.answers)
     ? `${progress}, and you need ${MIN_CORRECT_TO_PASS_QUIZ} right to pass.`
-    : `${progress}, and can no longer get ${MIN_CORRECT_TO_PASS_QUIZ} right. You can finish it today. Either way, it counts as not passed, and you can start a new one on your next study day.`;
+    : `${progress}, and can no longer get ${MIN_CORRECT_TO_PASS_QUIZ} right. You can finish it today. Either way, ${isPassed ? 'your earlier pass still counts' : 'it counts as not passed'}, and you can start a new one on your next study day.`;
 }

@@ -139,13 +139,11 @@ test('a quiz that can’t be passed any more says so, and can be finished on tha
 });
 
 test('if it isn’t finished, it’s a fail on the day of its last answer, and the next day starts a new one', async () => {
-  await takeAttempt(services, quiz, () => true);
-  services.advanceTime({ days: 1 });
   await answer(services, quiz, [true, false]);
   services.advanceTime({ days: 1 });
   const { today: lastAnswerDay } = await unwrapValue(readCollection(services));
   await answer(services, quiz, [false]);
-  expect((await readQuizPart())?.isDone).toBe(true);
+  expect((await readQuizPart())?.result).toBeUndefined();
   services.advanceTime({ days: 1 });
   expect(await readQuizPart()).toMatchObject({ isDone: false, result: { right: 1, of: 5, day: lastAnswerDay } });
   await answer(services, quiz, [true, true, true, true, true]);

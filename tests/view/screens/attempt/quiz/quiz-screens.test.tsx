@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/preact';
 import { beforeEach, expect, test } from 'vitest';
-import { findAssessedConcept } from '#study/assessment/assessment.ts';
+import { findAssessedConcept, findCase } from '#study/assessment/assessment.ts';
 import { START_FRAGMENT } from '#view/features/modules/quiz-paths.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { checkScreen } from '#view/screens/attempt/check/check-screen.tsx';
@@ -59,15 +59,16 @@ test('a quiz that was taken today only offers its result, even from a link that 
   expect(await screen.findByRole('button', { name: 'Retake the quiz' })).toBeTruthy();
 });
 
-test('a pass shows the concept’s row and the retake’s date, until the quiz is retaken', async () => {
+test('a pass shows the concept’s row, and still counts after a failed retake', async () => {
   const { attempt } = await takeAttempt(services, quizzes.get('raft')!, () => true);
   await openQuiz(attempt);
-  await screen.findByText(/due again in 30 days.*22 December/);
+  await screen.findByText(/counts towards mastering/);
   expect((await screen.findByRole('link', { name: /^Raft .*left/ })).getAttribute('href')).toBe('/concepts/raft/');
   services.advanceTime({ days: 1 });
-  await takeAttempt(services, quizzes.get('raft')!, () => false);
-  await openQuiz(attempt);
-  await screen.findByText('You’ve retaken this quiz since.');
+  await openQuiz();
+  await screen.findByText(/a retake can’t undo that/);
+  await openQuiz((await takeAttempt(services, quizzes.get('raft')!, () => false)).attempt);
+  await screen.findByText(/Your earlier pass still counts\.$/);
 });
 
 test('a result leads to Today’s next task, or else ends the day and offers the puzzle, but never leads back to the quiz', async () => {
@@ -93,15 +94,33 @@ test('a result leads to Today’s next task, or else ends the day and offers the
   await expectMainPath('/review/');
 });
 
-test('the exam’s result lists the weakest ideas, and only the quizzes that it has made due again', async () => {
-  await takeAttempt(services, checks.get('5.2')!, () => true);
-  await takeAttempt(services, quizzes.get('raft')!, () => true);
+test('the exam’s result only counts its own mistakes, and lists a section for each', async () => {
+  await takeAttempt(services, checks.get('5.1')!, (_, index) => index > 1);
+  services.advanceTime({ days: 1 });
   const isRight = ({ id }: { id: string }) => !['raft', 'crdts'].includes(findAssessedConcept(id, exam)?.id ?? '');
   await openPage(examScreen, (await takeAttempt(services, exam, isRight)).attempt);
-  await screen.findByText(/^Quiz due again: Raft\./);
-  const ideas = screen.getByRole('heading', { name: /^Your weakest idea/ }).parentElement!;
-  for (const link of ideas.querySelectorAll('li a')) expect(link.getAttribute('href')).toMatch(/^\/learn\/5\.2\//);
-  expect(screen.getByRole('link', { name: /^Read “/ }).getAttribute('href')).toBe('/learn/5.3/data-that-merges/');
+  const links = within((await screen.findByRole('heading', { name: 'What to read' })).parentElement!).getAllByRole(
+    'link',
+  );
+  expect(new Set(links.map((link) => link.getAttribute('href')!.split('/')[2]))).toEqual(new Set(['5.2', '5.3']));
+  expect(links.reduce((sum, link) => sum + Number(/(\d)\smistakes?$/.exec(link.textContent)?.[1]), 0)).toBe(4);
+});
+
+test('the exam’s result mentions missed cases, and they don’t interrupt the walk through its mistakes', async () => {
+  const { attempt, items } = await takeAttempt(services, exam, (_, index) => index < 20);
+  await openPage(examScreen, attempt);
+  await screen.findByText(/^You missed 2\scases/);
+  for (const [number, label] of [
+    [21, 'Next mistake'],
+    [22, 'Back to results'],
+  ] as const) {
+    await openPage(examScreen, `${attempt}/${number}`);
+    await screen.findByRole('link', { name: label });
+    if (!findCase(items[number - 1]!, exam)?.flaw) continue;
+    fireEvent.click(screen.getByRole('button', { name: 'Choose a fix' }));
+    await screen.findByRole('heading', { name: 'How would you fix it?' });
+    screen.getByRole('link', { name: label });
+  }
 });
 
 test('the exam’s result is by concept, and a second one is shown beside the first', async () => {
