@@ -5,7 +5,7 @@
 import type { Course } from '../course.ts';
 import { findReliableIssues, type FileParseGap, type RuleScope } from '../parse-gaps.ts';
 import { withSeverity, type ContentIssue, type Severity } from '../issue.ts';
-import { checkRevisions, checkRemovedIds } from '../release/releases.ts';
+import { checkRevisions, checkRemovedIds, checkTombstoneConcepts } from '../release/releases.ts';
 import { checkBankFairness, checkKeyConceptQuestions, checkBankSizes } from './bank.ts';
 import { checkCards, checkCardFigures, checkCardStepPictures } from './card-rules.ts';
 import { checkCaseReferences, checkCases, checkWhatCanFail } from './case-rules.ts';
@@ -106,6 +106,7 @@ const LINT_RULES: readonly (readonly [LintRule, RuleScope, Severity])[] = [
   [checkOutages, 'entry and names', 'broken'],
   [checkRevisions, 'entry', 'progress'],
   [checkRemovedIds, 'course', 'progress'],
+  [checkTombstoneConcepts, 'course', 'progress'],
 ];
 
 /** `gaps` lists the values that couldn't be parsed. Issues that they might have caused are left out. */

@@ -65,6 +65,13 @@ export function checkRemovedIds(course: Course): readonly ContentIssue[] {
     );
 }
 
+export function checkTombstoneConcepts({ tombstones, concepts }: Course): readonly ContentIssue[] {
+  const keyConceptIds = concepts.flatMap(({ value }) => (value.isKey ? value.id : []));
+  return tombstones
+    .filter(({ value: { keyConcept } }) => keyConcept !== undefined && !keyConceptIds.includes(keyConcept))
+    .map((tombstone) => issueAt(tombstone, 'keyConcept', `there is no key concept ${tombstone.value.keyConcept}`));
+}
+
 const getTombstoneIds = (course: Course): ReadonlySet<string> =>
   new Set(course.tombstones.map((tombstone) => tombstone.value.id));
 

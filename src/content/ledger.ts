@@ -28,6 +28,11 @@ export const tombstonesFile = z.strictObject({
           .string()
           .optional()
           .describe('The removed card’s prompt, which identifies the card to learners who have studied it.'),
+        keyConcept: slug
+          .optional()
+          .describe(
+            'The removed card’s key concept. Learners who had learned the card still count it towards mastery.',
+          ),
       }),
     )
     .describe('The ids that were released and then removed. They must never be used again.'),

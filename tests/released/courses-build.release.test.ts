@@ -11,13 +11,13 @@ import { cardProjection } from '#study/progress/projections/card-projection.ts';
 import { repositoryRoot } from '#tests/support/built-site.ts';
 import { ensureCommitSources, isLastReleaseMissing, LAST_RELEASE } from '#tests/support/other-commits.ts';
 
-/** Finds the key concepts whose lesson or cards stay open for a learner who has read and remembers everything. */
+/** Finds the key concepts whose lesson or cards stay open for a learner who has read and learned everything. */
 function findUnreachableConcepts(files: readonly { name: string; json: string }[]) {
   const parseFile = (fileName: string): unknown => JSON.parse(files.find(({ name }) => name === fileName)!.json);
   const deck = parseFile('cards') as Deck;
   const { modules, keyConcepts } = parseFile('track') as TrackIndex;
-  const remembered = { major: 99, lastDay: 0, firstOfDay: [true, true], memory: { stability: 30, difficulty: 5 } };
-  const rows = new Map(deck.cards.map(({ id }) => [id, { ...cardProjection.initial(id), ...remembered }]));
+  const learned = { learning: 'learned' } as const;
+  const rows = new Map(deck.cards.map(({ id }) => [id, { ...cardProjection.initial(id), ...learned }]));
   const known = new Set(modules.flatMap(({ sections }) => sections.map(({ id }) => id)));
   const studyRows = { ...emptyStanding, known, puzzles: [], quizHistory: emptyQuizHistory };
   const reachableIds = computeMastery({ deck, rows, studyRows, today: 0 })

@@ -3,7 +3,7 @@ import { sumMinutes } from '#study/planner/fit-work.ts';
 import { getDayWork } from '#study/planner/work.ts';
 import { findExam } from '#study/planner/practice-queue.ts';
 import type { LogEvent } from '#study/progress/log/event.ts';
-import { computeMastery } from '#study/progress/mastery/mastery.ts';
+import { computeMastery, countConcepts, findPart } from '#study/progress/mastery/mastery.ts';
 import { toStudyDay } from '#study/scheduling/study-day.ts';
 import { createDailyLearner } from '#tests/support/daily-learner.ts';
 import { createPinnedContent } from '#tests/support/pinned-course.ts';
@@ -12,11 +12,14 @@ import { linesOf, releases, sample } from './samples.ts';
 
 const content = createPinnedContent();
 
-/** Returns the day after the last event in a release's backup, for a learner without a deadline. */
-async function openNextDay(release: string) {
-  const log = linesOf(sample(`backup-${release}.jsonl`))
+const readLog = (release: string) =>
+  linesOf(sample(`backup-${release}.jsonl`))
     .slice(1)
     .map((line) => JSON.parse(line) as LogEvent);
+
+/** Returns the day after the last event in a release's backup, for a learner without a deadline. */
+async function openNextDay(release: string) {
+  const log = readLog(release);
   const learner = await createDailyLearner(content);
   await unwrapValue(learner.services.progress.merge(log));
   learner.wait(toStudyDay(log.at(-1)!) + 1 - learner.today());
@@ -50,10 +53,51 @@ test('the learner who finished the course and its exam in 09e7db29 isn’t asked
   expect(findExam(collection!)).toBeUndefined();
 });
 
-test('the concepts that were mastered in the backup from 09e7db29 still are', async () => {
-  const concepts = computeMastery((await openNextDay('09e7db29')).collection!);
-  const masteredIds = concepts.filter(({ status }) => status === 'mastered').map(({ concept }) => concept.id);
-  expect(masteredIds).toEqual(
-    expect.arrayContaining(['partial-failure', 'consensus', 'eventual-consistency', 'version-vectors', 'crdts']),
-  );
+/**
+ * How many concepts eb527198 showed as mastered at the end of each day, on the days when that rose or the log ends.
+ * It never showed any for the other backups.
+ */
+const masteredInLastRelease = {
+  20_832: 1,
+  20_835: 3,
+  20_838: 4,
+  20_839: 5,
+  20_841: 6,
+  20_843: 7,
+  20_845: 10,
+  20_869: 9,
+};
+
+test('on every day of the backup from 09e7db29, as many concepts are mastered as eb527198 had ever shown', async () => {
+  const log = readLog('09e7db29');
+  const learner = await createDailyLearner(content);
+  for (const day of new Set(log.map(toStudyDay))) {
+    await unwrapValue(learner.services.progress.merge(log.filter((event) => toStudyDay(event) === day)));
+    learner.wait(day - learner.today());
+    const counts = Object.entries(masteredInLastRelease).map(([shownDay, count]) =>
+      Number(shownDay) <= day ? count : 0,
+    );
+    const masteries = computeMastery((await learner.day()).collection!);
+    expect(countConcepts(masteries, 'mastered'), `day ${day}`).toBeGreaterThanOrEqual(Math.max(...counts));
+  }
+});
+
+const neededInLastRelease: Readonly<Record<string, number>> = {
+  latency: 7,
+  'partial-failure': 28,
+  'cap-theorem': 8,
+  consensus: 21,
+  raft: 15,
+  'leader-election': 6,
+  'distributed-lock': 8,
+  'eventual-consistency': 33,
+  'version-vectors': 11,
+  crdts: 7,
+};
+
+test('no concept needs more cards than in eb527198, because a new main card must have isOutsideMastery', async () => {
+  for (const mastery of computeMastery((await (await createDailyLearner(content)).day()).collection!)) {
+    const { id } = mastery.concept;
+    expect(findPart(mastery, 'cards')?.neededCount, id).toBeLessThanOrEqual(neededInLastRelease[id] ?? Infinity);
+  }
 });

@@ -141,7 +141,6 @@ async function describeDay<Tasks extends { minutes: number }>(learner: DailyLear
   };
   return {
     visit,
-    masteries,
     hasExplainedAll: new Set(explained.map(({ concept }) => concept)).size === masteries.length,
     isMastered: masteries.every(({ status }) => status === 'mastered'),
     hasDoneCases: !deck.cases.some((item) => isPairWaiting(item, rows.practice?.cases ?? [])),

@@ -40,7 +40,7 @@ export const card = z.strictObject({
     .literal(true)
     .optional()
     .describe(
-      'The card joins the reviews like any other, but doesn’t count towards mastering its key concept, so adding it never reopens that concept.',
+      'The card joins the reviews like any other, but doesn’t raise the number that mastering its key concept needs, so adding it never takes mastery away.',
     ),
   prompt: markup.describe('The front of the card. A cloze contains its answer once, as {{hidden words}}.'),
   answer: markup.optional().describe('The back of the card, in at most 20 words. A cloze has none.'),

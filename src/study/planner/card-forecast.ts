@@ -1,7 +1,8 @@
 /** Follows the learner's cards through the forecast's reviews. */
 import { groupBy } from '#base/group-by.ts';
 import { settingRules } from '#study/progress/log/settings.ts';
-import { LEARNED_SHARE, isCardLearned, isCardStarted } from '#study/progress/mastery/cards-part.ts';
+import { isCardLearned, isCardStarted } from '#study/progress/mastery/cards-part.ts';
+import { computeMastery, findPart } from '#study/progress/mastery/mastery.ts';
 import { adjustRetention, computeForgettingRatio } from '#study/scheduling/forgetting-ratio.ts';
 import { countCardSlots } from '#study/scheduling/review-time.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
@@ -38,10 +39,9 @@ export function startCardForecast(collection: Collection, ownCards: readonly For
   const assumed = ownCards ? { due: 0, unstarted: 0 } : countOwnCards(collection);
   const getShare = (list: readonly CourseCard[]): number =>
     list.filter(({ isLearned }) => isLearned).length / list.length;
-  const measured = cards.filter(({ isMeasured }) => isMeasured);
-  const unlearned = [...groupBy(measured, ({ concept }) => concept)].filter(
-    ([, list]) => getShare(list) < LEARNED_SHARE.count / LEARNED_SHARE.outOf,
-  );
+  const openConcepts = listOpenConcepts(collection);
+  const measured = cards.filter(({ isMeasured, concept }) => isMeasured && openConcepts.includes(concept));
+  const unlearned = [...groupBy(measured, ({ concept }) => concept)];
   return {
     listUnlearnedConcepts: () => unlearned.flatMap(([id, list]) => (getShare(list) < SAFE_LEARNED_SHARE ? id : [])),
     finishSection: (id, day) => {
@@ -66,6 +66,11 @@ export function startCardForecast(collection: Collection, ownCards: readonly For
     },
   };
 }
+
+/** Lists the key concepts whose Cards part isn't done yet. */
+const listOpenConcepts = memoisePerCollection((collection) =>
+  computeMastery(collection).flatMap((mastery) => (findPart(mastery, 'cards')?.isDone ? [] : mastery.concept.id)),
+);
 
 const listDue = (cards: readonly ForecastCard[], day: StudyDay): readonly ForecastCard[] =>
   cards.filter(({ memory, dueDay }) => memory && dueDay <= day).sort((a, b) => a.dueDay - b.dueDay);

@@ -3,7 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { formatIssue } from '#authoring/issue.ts';
 import { bumpMinorRevision } from '#authoring/release/bump-revision.ts';
 import { computeReleaseDigest } from '#authoring/release/digests.ts';
-import { buildNextLedger, checkRevisions, checkRemovedIds, findUnversionedEdits } from '#authoring/release/releases.ts';
+import {
+  buildNextLedger,
+  checkRevisions,
+  checkRemovedIds,
+  checkTombstoneConcepts,
+  findUnversionedEdits,
+} from '#authoring/release/releases.ts';
 import type { SourceCase } from '#content/questions/case.ts';
 import type { Round } from '#content/puzzles/puzzle.ts';
 import { compareRevisions } from '#content/revision.ts';
@@ -74,6 +80,16 @@ describe('after a release', () => {
       fixture.tombstones.push({ id: 'water-is-between', kind: 'card', reason: 'Too easy.' });
     });
     expect(issues).toEqual([]);
+  });
+
+  test('a tombstone can only name a key concept', () => {
+    const fixture = validFixture();
+    for (const keyConcept of ['crossing', 'crosing']) {
+      fixture.tombstones.push({ id: `old-${keyConcept}`, kind: 'card', reason: 'Too easy.', keyConcept });
+    }
+    expect(checkTombstoneConcepts(parseFixture(fixture)).map(formatIssue)).toEqual([
+      expect.stringMatching(/there is no key concept crosing$/),
+    ]);
   });
 
   test('editing a puzzle requires a new revision, but a new proof doesn’t', () => {

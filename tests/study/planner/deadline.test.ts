@@ -106,7 +106,9 @@ describe('a deadline', () => {
     // A concept stays mastered without one of its cards.
     await learner.log({ kind: 'cardReset', card: deck.cards[0]!.id });
     expect(await readPace()).toEqual({ kind: 'onTrack' });
-    await learner.quiz('latency', () => false);
+    for (const { id, keyConcept } of deck.cards) {
+      if (keyConcept === 'latency') await learner.log({ kind: 'cardReset', card: id });
+    }
     expect(await readPace()).toEqual({ kind: 'outOfReach', minutes: 20, unit: 'concept', count: 9, of: 10 });
   });
 

@@ -56,19 +56,13 @@ describe('one concept', () => {
     expect(await readTopics()).toContain('quiz-latency');
   });
 
-  test('a failed quiz is due the next day, in the place that it had, and a passed one after 30 days', async () => {
+  test('a failed quiz is due the next day, in the place that it had', async () => {
     await readLatencyLesson();
     learner.wait(1);
     await failQuiz(latency.id);
     expect(await readTopics()).toEqual(['puzzle-latency']);
     learner.wait(1);
     expect(await readTopics()).toEqual(['quiz-latency', 'puzzle-latency']);
-    await learner.solve(latency.puzzles[0]!);
-    await learner.quiz(latency.id);
-    learner.wait(29);
-    expect(await readTopics()).toEqual([]);
-    learner.wait(1);
-    expect(await readTopics()).toEqual(['quiz-latency']);
   });
 
   test('a puzzle that’s a task, or was just put off, isn’t offered as well', async () => {

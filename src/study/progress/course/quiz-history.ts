@@ -56,15 +56,9 @@ export function countOpenAnswers(history: QuizHistoryRow, topic: string, today: 
  * finish's result, and a concept has its day's best result.
  */
 export function findCountedResult(results: readonly QuizResult[]): QuizResult | undefined {
-  // An outscored pass still replaces an earlier day's fail, so that a sync can't take a pass away.
-  const isCandidate = (result: QuizResult): boolean => result.passed || result === findBestFinish(results, result);
-  const latest = results.findLast(isCandidate);
-  if (!latest) return undefined;
-  // A pass from a time zone that's already on the next day isn't replaced either.
-  const rivals = results.filter(
-    ({ topic, day, passed }) => isConceptTopic(topic) && (day === latest.day || (passed && day === latest.day + 1)),
-  );
-  return findBestFinish(results, findBest(rivals.filter(isCandidate)) ?? latest);
+  const bestFinishes = results.filter((result) => result === findBestFinish(results, result));
+  const latest = bestFinishes.at(-1);
+  return findBest(bestFinishes.filter(({ topic, day }) => isConceptTopic(topic) && day === latest?.day)) ?? latest;
 }
 
 /** Returns the best result of the attempt that `result` belongs to. */

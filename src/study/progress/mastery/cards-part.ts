@@ -1,4 +1,5 @@
 import type { DeckCard } from '#content/compiled.ts';
+import type { Tombstone } from '#content/ledger.ts';
 import { getMajorRevision } from '#content/revision.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import { selectMeasuredCards } from '#study/scheduling/concept-memory.ts';
@@ -11,7 +12,7 @@ export interface CardsPart {
   readonly cardCount: number;
   /** How many of those the learner has seen. */
   readonly seenCount: number;
-  /** This includes suspended and optional cards, so it can exceed `cardCount`. */
+  /** This includes suspended, optional and retired cards, so it can exceed `cardCount`. */
   readonly learnedCount: number;
   /** How many have to be learned for the part to be done. */
   readonly neededCount: number;
@@ -29,10 +30,11 @@ export const isCardStarted = (card: DeckCard, row: CardRow | undefined): boolean
 /** `conceptCards` are all the cards that belong to the key concept, including optional ones. */
 export function computeCardsPart(
   conceptCards: readonly DeckCard[],
+  retiredCards: readonly Tombstone[],
   rows: ReadonlyMap<string, CardRow>,
 ): CardsPart | undefined {
   const mainCards = selectMeasuredCards(conceptCards).filter(({ id }) => !rows.get(id)?.isSuspended);
-  const learnedCount = conceptCards.filter(({ id }) => isCardLearned(rows.get(id))).length;
+  const learnedCount = [...conceptCards, ...retiredCards].filter(({ id }) => isCardLearned(rows.get(id))).length;
   if (mainCards.length === 0 && learnedCount === 0) return undefined;
   const seenCount = mainCards.filter(({ id }) => rows.get(id)?.learning !== undefined).length;
   const neededCount = Math.ceil((mainCards.length * LEARNED_SHARE.count) / LEARNED_SHARE.outOf);

@@ -27,7 +27,7 @@ export interface ConceptMastery {
 
 /** The fields of a `Collection` that mastery depends on. */
 interface MasteryInput {
-  readonly deck: Pick<Deck, 'cards' | 'masteryGoals'>;
+  readonly deck: Pick<Deck, 'cards' | 'masteryGoals' | 'tombstones'>;
   readonly rows: ReadonlyMap<string, CardRow>;
   readonly studyRows: Standing & { readonly puzzles: readonly PuzzleRow[]; readonly quizHistory: QuizHistoryRow };
   readonly today: StudyDay;
@@ -38,9 +38,10 @@ export function computeMastery({ deck, rows, studyRows, today }: MasteryInput): 
   const cardsByConcept = groupBy(deck.cards, ({ keyConcept }) => keyConcept);
   return deck.masteryGoals.map((concept) => {
     const cards = cardsByConcept.get(concept.id) ?? [];
+    const retiredCards = deck.tombstones.filter(({ keyConcept }) => keyConcept === concept.id);
     const parts = [
       computeLessonPart(concept, studyRows),
-      computeCardsPart(cards, rows),
+      computeCardsPart(cards, retiredCards, rows),
       computeQuizPart(concept, studyRows.quizHistory, today),
       computePuzzlePart(concept, studyRows.puzzles),
     ].filter((part) => part !== undefined);

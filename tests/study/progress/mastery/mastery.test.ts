@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest';
+import type { Deck, DeckCard } from '#content/compiled.ts';
 import { buildFilteredReview } from '#study/planner/filtered-review.ts';
 import { pickCardsForConcept } from '#study/planner/picked-review.ts';
 import { buildReview } from '#study/planner/review.ts';
@@ -20,11 +21,11 @@ const readCardsPart = async () => findPart(await readMastery(), 'cards');
 const recall = async (chosenCards = cards) => {
   for (const { id } of chosenCards) await learner.grade(id, 'review', 'good');
 };
-async function masterConcept() {
+async function masterConcept(chosenCards = cards) {
   await learner.skip(concept.module);
   await recall();
   learner.wait(1);
-  await recall();
+  await recall(chosenCards);
   await learner.quiz(concept.id);
   await learner.solve(concept.puzzles[0]!);
 }
@@ -43,7 +44,7 @@ test('a concept is mastered with the parts that it has', async () => {
   const collection = (await learner.day()).collection!;
   const { hasQuiz: _hasQuiz, ...conceptWithoutQuiz } = concept;
   const masteryGoals = [{ ...conceptWithoutQuiz, puzzles: [] }];
-  expect(computeMastery({ ...collection, deck: { cards: [], masteryGoals } })).toMatchObject([
+  expect(computeMastery({ ...collection, deck: { ...deck, cards: [], masteryGoals } })).toMatchObject([
     { status: 'mastered', parts: [{ kind: 'lesson' }] },
   ]);
 });
@@ -89,6 +90,35 @@ describe('the cards', () => {
   });
 });
 
+describe('a concept that’s only just mastered stays so', () => {
+  const learnedCards = cards.slice(0, neededCount);
+  const otherCards = deck.cards.filter((card) => !learnedCards.includes(card));
+  const addedCards = learnedCards.map((card) => ({ ...card, id: `new-${card.id}` }));
+  const tombstones = learnedCards.map(({ id }) => ({ id, kind: 'card', reason: '', keyConcept: concept.id }) as const);
+  const editCards = (edit: Partial<DeckCard>) => [...otherCards, ...learnedCards.map((card) => ({ ...card, ...edit }))];
+  beforeEach(() => masterConcept(learnedCards));
+
+  test.each<[string, Partial<Deck>]>([
+    ['revised', { cards: editCards({ rev: '9.0' }) }],
+    ['made optional', { cards: editCards({ isDeeper: true }) }],
+    ['replaced', { cards: [...otherCards, ...addedCards], tombstones }],
+    [
+      'added to',
+      { cards: [...deck.cards, ...addedCards.map((card) => ({ ...card, isOutsideMastery: true as const }))] },
+    ],
+  ])('when its cards are %s', async (_change, changes) => {
+    const masteries = computeMastery({ ...(await learner.day()).collection!, deck: { ...deck, ...changes } });
+    expect(masteries.find((mastery) => mastery.concept === concept)?.status).toBe('mastered');
+  });
+
+  test('when its cards are suspended, even if they’re all that it has', async () => {
+    for (const { id } of cards) await learner.log({ kind: 'cardSuspended', card: id });
+    const masteryGoals = [{ id: concept.id, name: concept.name, module: concept.module, lesson: [], puzzles: [] }];
+    const masteries = computeMastery({ ...(await learner.day()).collection!, deck: { ...deck, masteryGoals } });
+    expect(masteries).toMatchObject([{ status: 'mastered', parts: [{ kind: 'cards' }] }]);
+  });
+});
+
 test('a concept’s unseen cards can be studied even when the day’s review has no time left for them', async () => {
   await learner.log({ kind: 'settingChanged', name: 'minutesPerDay', value: 5 });
   await learner.skip(concept.module);
@@ -130,7 +160,7 @@ test('a failed quiz comes back the next day, and a passed one leaves the practic
 });
 
 describe('a mastered concept needs a refresh', () => {
-  beforeEach(masterConcept);
+  beforeEach(() => masterConcept());
   const pickCards = async () => pickCardsForConcept((await learner.day()).collection!, concept.id);
   const half = cards.slice(0, Math.ceil(cards.length / 2));
 

@@ -134,7 +134,7 @@ test('a higher major revision restarts the card', () => {
   expect(row).toMatchObject({ major: 2, reps: 1, introducedDay: FIRST_DAY + 2, firstOfDay: [true] });
 });
 
-test('a grade for an older major revision doesn’t change the card', () => {
+test('a grade for an older major revision only counts towards mastery', () => {
   const newRevisionLog = buildLog((events, timeMs) => buildGradeEvent(events, card, 'good', timeMs, { major: 2 }));
   const oldRevisionGrade = buildNextEvent(
     newRevisionLog,
@@ -142,7 +142,8 @@ test('a grade for an older major revision doesn’t change the card', () => {
     buildGradeEvent([], card, 'again', NOON_MS + 2 * DAY_MS, { major: 1 }),
     NOON_MS + 2 * DAY_MS,
   );
-  expect(replayRow([...newRevisionLog, oldRevisionGrade])).toEqual(replayRow(newRevisionLog));
+  const row = replayRow([...newRevisionLog, oldRevisionGrade]);
+  expect(row).toEqual({ ...replayRow(newRevisionLog), learning: row?.learning });
 });
 
 test('a confident but wrong check answer introduces its card, and puts it first until it’s graded in a review', () => {

@@ -187,7 +187,7 @@ test.each<[string, number, (today: number) => Partial<Settings>, string]>([
   );
 });
 
-test('the ending names a concept that the review has mastered, but only that once, and says when a miss undoes that', async () => {
+test('the ending names a concept that the review has mastered, but only that once, even after a miss', async () => {
   await setUpLearner(1);
   const deck = await services.content.deck();
   const masteryGoals = deck.masteryGoals.flatMap((goal) => [
@@ -196,24 +196,18 @@ test('the ending names a concept that the review has mastered, but only that onc
   ]);
   services = { ...services, content: { ...services.content, deck: async () => ({ ...deck, masteryGoals }) } };
   await appendGrade(services, 'watch-1', 'good');
-  for (const expectedCount of [1, 0]) {
+  for (const [index, answer] of (['Good', 'Again', 'Good'] as const).entries()) {
     services.advanceTime({
       days: (await unwrapValue(services.progress.row('card', 'watch-1')))!.dueDay! - toStudyDay(services.clock.now()),
     });
     await reload();
-    await grade('Good');
-    await screen.findByRole('heading', { name: 'You remembered it' });
-    expect(screen.queryAllByText('You’ve now mastered Crossing. That’s 1 of 2 key concepts.')).toHaveLength(
-      expectedCount,
+    await grade(answer);
+    if (answer === 'Again') await grade('Good');
+    await screen.findByRole('heading', { name: answer === 'Good' ? 'You remembered it' : /missed|didn’t/ });
+    expect(screen.queryAllByText(/mastered/).map(({ textContent }) => textContent)).toEqual(
+      index === 0 ? ['You’ve now mastered Crossing. That’s 1 of 2 concepts.'] : [],
     );
   }
-  services.advanceTime({
-    days: (await unwrapValue(services.progress.row('card', 'watch-1')))!.dueDay! - toStudyDay(services.clock.now()),
-  });
-  await reload();
-  await grade('Again');
-  await grade('Good');
-  await screen.findByText(/^Crossing is no longer mastered: you remember 0 of .* and need 1\.$/);
 });
 
 async function knowAll(count: number): Promise<void> {

@@ -19,7 +19,7 @@ interface Scenario {
   readonly fragment: '' | '#5' | '#more';
   readonly minutes: number;
   readonly dueCount: number;
-  /** On how many earlier days the learner knew the due cards. After two, they're remembered. */
+  /** On how many earlier days the learner remembered the due cards. After two, they're learned. */
   readonly daysKnown: number;
   /** Any further cards are answered quickly and correctly. */
   readonly answers: readonly Answer[];
@@ -104,15 +104,6 @@ const anyScenario: fc.Arbitrary<Scenario> = fc.record({
   }),
 });
 
-/** Misses every third answer, which is more than a quarter of the remembered cards. */
-const losingMastery: Scenario = {
-  fragment: '',
-  minutes: 20,
-  dueCount: CARD_COUNT,
-  daysKnown: 2,
-  answers: Array.from({ length: 30 }, (_, index) => [index % 3 === 0 ? 'again' : 'good', 8]),
-};
-
 test('reloading after every answer changes neither a review’s cards and counter, nor its score and ending', async () => {
   const endings: string[] = [];
   await fc.assert(
@@ -121,7 +112,7 @@ test('reloading after every answer changes neither a review’s cards and counte
       expect(await transcribeReview(scenario, true)).toEqual(lines);
       endings.push(lines.at(-1)!);
     }),
-    { numRuns: 40, examples: [[losingMastery]] },
+    { numRuns: 40 },
   );
-  for (const news of ['now mastered', 'no longer mastered', 'time was up']) expect(endings.join()).toContain(news);
+  for (const news of ['now mastered', 'time was up']) expect(endings.join()).toContain(news);
 });

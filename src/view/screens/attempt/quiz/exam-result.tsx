@@ -81,8 +81,8 @@ function describeMistakes({ answers }: DatedAttempt, results: readonly ConceptRe
   const names = results.filter((result) => countMisses(result) > 0).map(({ concept }) => concept.name);
   const caseCount = answers.filter((answer) => isCaseAnswer(answer) && !answer.isRight).length;
   const cases = caseCount > 0 ? `missed ${formatCount(caseCount, 'case')}` : '';
-  if (names.length === 0)
-    return cases ? `You ${cases}, which doesn’t affect your score.` : 'You got every question right.';
+  if (names.length === 0 && cases) return `You ${cases}, which doesn’t affect your score.`;
+  if (names.length === 0) return 'You got every question right.';
   const concepts = names.length > MAX_NAMED_CONCEPTS ? formatCount(names.length, 'concept') : formatList(names);
   return `Your mistakes were in ${concepts}${cases && `, and you ${cases}`}.`;
 }
