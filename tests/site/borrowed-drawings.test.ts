@@ -5,7 +5,7 @@ import { distFolder } from '#tests/support/built-site.ts';
 const site = measureSiteBytes(distFolder);
 
 test.each([
-  ['concepts/fencing-token', 0, 'Lesson: '],
+  ['concepts/fencing-token', 0, 'Section: '],
   ['reference/raft', 1, 'C votes for B'],
   ['learn/records', 4, 'ZooKeeper'],
 ])('%s reuses %i of the course’s drawings', (path, count, caption) => {

@@ -104,7 +104,7 @@ export const learnerScenes: readonly ScreenshotScene[] = [
     },
     readyText: 'Final exam',
   },
-  { name: 'concept-quiz-passed', path: 'concepts/partial-failure/', study: takeQuizzes, readyText: 'Passed, 4 of 5' },
+  { name: 'concept-quiz-passed', path: 'concepts/partial-failure/', study: takeQuizzes, readyText: 'passed, 4 of 5' },
   {
     name: 'reader-known',
     path: lessonPath,

@@ -14,13 +14,13 @@ async function triggerUpdate(page: Page, { publishNewVersion }: SceneHost): Prom
  */
 export const otherScenes: readonly ScreenshotScene[] = [
   { name: 'concepts', path: 'concepts/', study: noExtraStudy, readyText: 'Partial failure' },
-  { name: 'concept', path: 'concepts/partial-failure/', study: noExtraStudy, readyText: 'You remember' },
+  { name: 'concept', path: 'concepts/partial-failure/', study: noExtraStudy, readyText: 'In progress' },
   {
     name: 'concept-memory',
     path: 'concepts/partial-failure/',
     study: noExtraStudy,
-    act: (page) => page.getByRole('link', { name: /^Cards/ }).click(),
-    readyText: 'A card counts once',
+    act: (page) => page.locator('summary', { hasText: /^Cards/ }).click(),
+    readyText: 'A card is learned once',
   },
   { name: 'concept-first-visit', path: 'concepts/distributed-lock/', readyText: 'Start the lesson' },
   { name: 'concept-without-cards', path: 'concepts/fencing-token/', readyText: 'Often confused with' },

@@ -102,8 +102,8 @@ async function expandAll(page: Page): Promise<void> {
   for (const summary of await page.locator('main summary').all()) await summary.click();
 }
 
-async function returnAfterBreak(page: Page): Promise<void> {
-  await page.clock.setFixedTime(sceneTime.at + 40 * DAY_MS);
+async function returnAfterBreak(page: Page, days: number): Promise<void> {
+  await page.clock.setFixedTime(sceneTime.at + days * DAY_MS);
   await page.reload();
 }
 
@@ -168,12 +168,27 @@ export const tabScenes: readonly ScreenshotScene[] = [
     path: 'questions/#what-if-it-is-slow',
     readyText: 'A node pauses for garbage collection',
   },
+  { name: 'concept-mastered', path: 'concepts/raft/', study: masterHalf, readyText: 'Mastered' },
+  {
+    name: 'concept-refresh',
+    path: 'concepts/raft/',
+    study: masterHalf,
+    act: (page) => returnAfterBreak(page, 120),
+    readyText: 'Needs a refresh',
+  },
+  { name: 'concepts-mastered', path: 'concepts/', study: masterHalf, readyText: 'Partial failure' },
   { name: 'you-first-visit', path: 'you/', readyText: 'Course record' },
   { name: 'you', path: 'you/', study: studyHalfway, readyText: 'Your reviews' },
   { name: 'you-mastering', path: 'you/', study: masterHalf, readyText: 'concepts mastered' },
   { name: 'you-mastering-record', path: 'you/record/', study: masterHalf, readyText: 'This record is self-assessed' },
   { name: 'today-all-mastered', path: '', study: masterAll, readyText: 'You’ve mastered all' },
-  { name: 'you-after-a-break', path: 'you/', study: masterHalf, act: returnAfterBreak, readyText: 'due again' },
+  {
+    name: 'you-after-a-break',
+    path: 'you/',
+    study: masterHalf,
+    act: (page) => returnAfterBreak(page, 40),
+    readyText: 'due again',
+  },
   { name: 'you-finished', path: 'you/', study: passAllChecks, readyText: 'Course record' },
   { name: 'you-unfolded', path: 'you/', study: masterHalf, act: expandAll, readyText: 'Read its sections' },
 ];

@@ -13,7 +13,7 @@ const mainButton = (page: Page) =>
     .locator('[data-foot] a')
     .filter({ hasNotText: /Stop here|Done for today/ })
     .last();
-const partLink = (page: Page, name: string) => page.getByRole('list', { name: 'Parts' }).getByRole('link', { name });
+const cardsRow = (page: Page) => page.getByRole('list', { name: 'Mastery' }).locator('summary');
 const questionLink = (page: Page) => page.getByRole('link', { name: /^A question to ask/ });
 
 async function expectQuestionInView(page: Page) {
@@ -46,19 +46,6 @@ test('each card fits the screen without scrolling, and the right arrow key goes 
   }
 });
 
-test('on a tall phone, the status stays above the button, and doesn’t hide the focused link', async ({ page }) => {
-  await page.setViewportSize({ width: 360, height: 800 });
-  await open(page, 'concepts/raft/');
-  const parts = page.getByRole('list', { name: 'Parts' });
-  await expect(parts).toBeInViewport({ ratio: 1 });
-  const [partsBox, buttonBox] = [await parts.boundingBox(), await mainButton(page).boundingBox()];
-  expect(partsBox!.y + partsBox!.height).toBeLessThanOrEqual(buttonBox!.y);
-  await questionLink(page).focus();
-  const questionBox = await questionLink(page).boundingBox();
-  const statusBox = await page.getByRole('heading', { name: 'Not started' }).boundingBox();
-  expect(questionBox!.y + questionBox!.height).toBeLessThanOrEqual(statusBox!.y);
-});
-
 test('a button or a swipe changes the card, which keeps its link back to the check', async ({ page }) => {
   await open(page, 'check/5.1/');
   await page.getByRole('link', { name: /^Latency/ }).tap();
@@ -78,14 +65,14 @@ test('a section, a review and a cram that the page opens all lead back to the ca
   await expect(page.getByRole('button', { name: 'Undo and read it' })).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('heading', { level: 1, name: 'Latency' })).toBeFocused();
   await page.getByRole('button', { name: 'Back to the concept' }).click();
-  await partLink(page, 'Cards').click();
+  await cardsRow(page).click();
   const reviewLink = page.getByRole('link', { name: /^Review \d+ cards/ });
   const cardCount = Number(/\d+/.exec(await reviewLink.innerText())?.[0]);
   await reviewLink.click();
   for (let i = 0; i < cardCount; i++) await gradeCard(page, 'Good');
   await expect(page.getByText('Done with these cards')).toBeVisible();
   await mainButton(page).click();
-  await partLink(page, 'Cards').click();
+  await cardsRow(page).click();
   await page.getByRole('link', { name: `Cram ${cardCount} cards` }).click();
   await page.getByRole('link', { name: 'The concept' }).click();
   await expect(pageTitle(page)).toHaveText('Latency');

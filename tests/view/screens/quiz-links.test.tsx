@@ -78,7 +78,7 @@ test('on the day of a quiz, a concept’s page only links to its result, even if
     ...buildOpenQuiz('quiz-raft', 1),
   ]);
   await renderScreen(conceptScreen, { concept: 'raft' }, services);
-  await expectLinkText('/quiz/raft/#quiz-raft-with-3', /3\sof\s5 today\sRetake another day$/);
+  await expectLinkText('/quiz/raft/#quiz-raft-with-3', /3\sof\s5 today\sretake it another day$/);
   expect(listQuizPaths()).toHaveLength(1);
   cleanup();
   services.advanceTime({ days: 1 });
@@ -120,7 +120,7 @@ test('a course without quizzes doesn’t mention them', async () => {
   const services = fakeServices(limitQuizzes(0));
   await renderScreen(checksScreen, {}, services);
   await renderScreen(conceptScreen, { concept: 'raft' }, services);
-  await screen.findByRole('list', { name: 'Parts' });
+  await screen.findByRole('list', { name: 'Mastery' });
   expect(listQuizPaths()).toEqual([]);
   expect(screen.queryByText('Concept quizzes')).toBeNull();
 });

@@ -2,7 +2,7 @@
 import { capitalise } from '#base/capitalise.ts';
 import { formatList } from '#base/format-list.ts';
 import { formatCount } from '#base/plural.ts';
-import { type ConceptMastery, type MasteryPart, findPart } from '#study/progress/mastery/mastery.ts';
+import { type ConceptMastery, type MasteryPart } from '#study/progress/mastery/mastery.ts';
 
 export const partNames: Readonly<Record<MasteryPart['kind'], string>> = {
   lesson: 'Lesson',
@@ -11,15 +11,9 @@ export const partNames: Readonly<Record<MasteryPart['kind'], string>> = {
   puzzle: 'Puzzle',
 };
 
-/** For example, "Mastered", "Needs a refresh" or "Quiz and puzzle left". */
-export function formatMasteryStatus(mastery: ConceptMastery): string {
-  if (mastery.status === 'notStarted') {
-    if (findPart(mastery, 'puzzle')?.isDone) return 'Puzzle solved';
-    // A check or a puzzle may have added some of its cards to the reviews.
-    return mastery.parts.some(({ isStarted }) => isStarted) ? 'Lesson not started' : 'Not started';
-  }
-  if (mastery.status === 'mastered') return mastery.needsRefresh ? 'Needs a refresh' : 'Mastered';
-  return formatPartsLeft(mastery);
+export function formatMasteryStatus({ status, needsRefresh }: ConceptMastery): string {
+  if (status === 'mastered') return needsRefresh ? 'Needs a refresh' : 'Mastered';
+  return status === 'started' ? 'In progress' : 'Not started';
 }
 
 /** For example, "Cards, quiz and puzzle left". It's empty if every part is done. */
@@ -32,9 +26,12 @@ export function formatPartsLeft({ parts }: ConceptMastery): string {
 export function formatPartProgress(part: MasteryPart): string {
   if (part.kind === 'lesson') {
     const sections = formatCount(part.sectionCount, 'section');
-    return part.isDone ? `${sections} done` : `${part.sectionCount - part.sectionsLeft.length} of ${sections}`;
+    return part.isDone ? sections : `${part.sectionCount - part.sectionsLeft.length} of ${sections}`;
   }
-  if (part.kind === 'cards') return `${part.learnedCount} learned`;
+  if (part.kind === 'cards') {
+    if (part.isDone) return `${part.learnedCount} learned`;
+    return part.isStarted ? `${part.learnedCount} learned, ${part.neededCount} needed` : 'not seen yet';
+  }
   if (part.kind === 'puzzle') return part.isDone ? 'solved' : 'not solved yet';
   if (!part.result) return 'not taken yet';
   const score = `${part.result.right} of ${part.result.of}`;

@@ -2,7 +2,6 @@
 import type { DeckCard } from '#content/compiled.ts';
 import { getMajorRevision } from '#content/revision.ts';
 import type { Collection } from '#study/planner/collection.ts';
-import { isCardLearned } from '#study/progress/mastery/cards-part.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import type { CardHistory } from '#study/scheduling/card-history.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
@@ -34,30 +33,24 @@ export function toCardWithStatus(
 
 export const formatRecallPercent = (fraction: number): string => `${Math.round(fraction * 100)}\u00a0%`;
 
-/** Returns "new", "suspended", or a started card's estimated recall, preceded by when it's due if that's known. */
+/** Returns "not seen yet", "suspended", or a started card's estimated recall, preceded by when it's due if that's known. */
 export function formatConceptCardStatus(
   { status, row }: Pick<CardWithStatus, 'status' | 'row'>,
   collection: Collection | null,
 ): string {
   switch (status.kind) {
     case 'new':
-      return 'new';
+      return 'not seen yet';
     case 'suspended':
       return 'suspended';
     case 'learning':
-      return `${collection && row ? `${describeDueStatus(collection, row)} · ` : ''}estimated recall ${formatRecallPercent(status.recall)}`;
+      return `${collection && row ? `${describeDueStatus(collection, row)} · ` : ''}${formatRecallPercent(status.recall)} chance of remembering`;
   }
 }
 
-/** Says when a key concept's card can next be learned. Any other card gets its usual status. */
-export function describeCardRecall({ row, status }: CardWithStatus, collection: Collection): string {
-  if (isCardLearned(row) || status.kind === 'suspended') return formatConceptCardStatus({ status, row }, collection);
-  return row && status.kind !== 'new' ? describeDueStatus(collection, row) : 'not seen yet';
-}
-
-/** Returns a summary such as "2 new, 1 started, 1 suspended". */
+/** Returns a summary such as "2 not seen yet, 1 started, 1 suspended". */
 export function formatStatusCounts(cards: readonly CardWithStatus[]): string {
-  const labels = { new: 'new', learning: 'started', suspended: 'suspended' } as const;
+  const labels = { new: 'not seen yet', learning: 'started', suspended: 'suspended' } as const;
   return (['new', 'learning', 'suspended'] as const)
     .map((kind) => ({ kind, count: cards.filter(({ status }) => status.kind === kind).length }))
     .filter(({ count }) => count > 0)

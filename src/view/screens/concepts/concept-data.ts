@@ -74,3 +74,11 @@ export async function loadConcept(
     }
   );
 }
+
+/** Returns the path, title and length of each of these sections, in course order and without duplicates. */
+export const listSections = ({ modules }: ConceptData, sectionIds: ConceptData['taughtIn']) =>
+  modules.flatMap(({ id: module, sections, deeper }) =>
+    [...sections, ...deeper]
+      .filter(({ id }) => sectionIds.includes(id))
+      .map(({ id, title, minutes }) => ({ path: `/learn/${module}/${id}/`, module, title, minutes })),
+  );

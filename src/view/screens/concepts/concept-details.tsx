@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
-import { formatCount } from '#base/plural.ts';
 import { PROMPT_MINUTES } from '#study/planner/explain-prompts.ts';
+import { findPart } from '#study/progress/mastery/mastery.ts';
 import { Prose } from '#view/figures/prose.tsx';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
@@ -8,11 +8,10 @@ import { SourceList } from '#view/ui/text/source-list.tsx';
 import { EXPLAIN_TITLE, getExplainPath } from '#view/features/explain/explain-paths.ts';
 import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
 import { Paragraphs } from '#view/features/reading/paragraphs.tsx';
-import { PuzzleRows } from './puzzle-rows.tsx';
-import { renderReferenceRow, useReferencePages } from '#view/features/reading/reference-links.tsx';
-import { CARDS_FRAGMENT, ConceptCards } from './concept-cards.tsx';
-import type { ConceptData } from './concept-data.ts';
+import { ConceptCards } from './concept-cards.tsx';
+import { listSections, type ConceptData } from './concept-data.ts';
 import type { ConceptModel } from './concept-model.ts';
+import { RelatedLinks } from './related-links.tsx';
 import styles from './concept-screen.module.css';
 
 interface ConceptProps {
@@ -26,6 +25,9 @@ interface ConceptProps {
  */
 export function ConceptDetails({ data, model }: ConceptProps) {
   const { concept, childConcepts, sources, hasCards, hasPrompts } = data;
+  const mastery = model.state.value?.mastery;
+  // A key concept whose cards are all suspended has no row for them in its panel.
+  const isInPanel = concept.isKey && (!mastery || findPart(mastery, 'cards') !== undefined);
   const hasDetail = [concept.aliases, concept.explanation, concept.lookAlikes, childConcepts, sources].some(
     ({ length }) => length > 0,
   );
@@ -38,24 +40,27 @@ export function ConceptDetails({ data, model }: ConceptProps) {
         </>
       )}
       <RowList>
-        {listLessons(data, [data.lesson]).map(({ path, title, minutes }) =>
-          renderLinkRow(path, `Lesson: ${title}`, `${minutes} min`),
+        {listSections(data, [data.lesson]).map(({ path, title, minutes }) => (
+          <LinkRow key={path} href={href(path)} end={`${minutes} min`}>
+            Section: {title}
+          </LinkRow>
+        ))}
+        {hasPrompts && (
+          <LinkRow href={href(getExplainPath(concept.id))} end={`${PROMPT_MINUTES} min`}>
+            {EXPLAIN_TITLE}
+          </LinkRow>
         )}
-        {hasPrompts && renderLinkRow(getExplainPath(concept.id), EXPLAIN_TITLE, `${PROMPT_MINUTES} min`)}
         {hasDetail && concept.summary && (
           <CollapsibleRow title="In more detail">
             <ConceptExplanation {...data} />
           </CollapsibleRow>
         )}
-        {hasCards && (
-          <CollapsibleRow title="Your flashcards">
-            <div id={CARDS_FRAGMENT} class={`stack loose ${styles.memory}`} tabIndex={-1}>
-              <ConceptCards concept={concept} model={model} />
-            </div>
+        {hasCards && !isInPanel && (
+          <CollapsibleRow title="Cards">
+            <ConceptCards concept={concept} model={model} />
           </CollapsibleRow>
         )}
-        <PracticeLinks data={data} />
-        <PuzzleRows {...data} />
+        <RelatedLinks data={data} mastery={mastery} />
       </RowList>
     </>
   );
@@ -110,50 +115,3 @@ function ConceptExplanation({
     </div>
   );
 }
-
-/** The "Lessons and practice" row, with links grouped under headings. Renders nothing if there are no links. */
-function PracticeLinks({ data }: Pick<ConceptProps, 'data'>) {
-  const { concept, coverage, taughtIn, drills, records } = data;
-  const lesson = concept.isKey ? coverage.lesson : [];
-  const renderLessons = (sectionIds: ConceptData['taughtIn']) =>
-    listLessons(data, sectionIds).map(({ path, module, title, minutes }) =>
-      renderLinkRow(path, `${module} ${title}`, `${minutes} min`),
-    );
-  // The keys are the headings on screen.
-  const groups = Object.entries({
-    Lesson: renderLessons(lesson),
-    'Related lessons': renderLessons(taughtIn.filter((id) => !lesson.includes(id ?? ''))),
-    'More practice': drills.map(({ id, title }) => renderLinkRow(`/practise/drills/${id}/`, title)),
-    'In the check': Object.entries(coverage.questionCounts).map(([module, count]) =>
-      renderLinkRow(`/check/${module}/`, `Check ${module}`, formatCount(count, 'question')),
-    ),
-    'Look it up': useReferencePages({ concept: concept.id }).map(renderReferenceRow),
-    'Recorded on real servers': records.map(({ id, title, system }) =>
-      renderLinkRow(`/learn/records/${id}/`, title, system),
-    ),
-  }).filter(([, rows]) => rows.length > 0);
-  if (groups.length === 0) return null;
-  return (
-    <CollapsibleRow title="Lessons and practice">
-      {groups.map(([title, rows]) => (
-        <Subsection key={title} title={title}>
-          <div class="lines">{rows}</div>
-        </Subsection>
-      ))}
-    </CollapsibleRow>
-  );
-}
-
-/** Returns the path, title and length of each of these sections, in course order and without duplicates. */
-const listLessons = ({ modules }: ConceptData, sectionIds: ConceptData['taughtIn']) =>
-  modules.flatMap(({ id: module, sections, deeper }) =>
-    [...sections, ...deeper]
-      .filter(({ id }) => sectionIds.includes(id))
-      .map(({ id, title, minutes }) => ({ path: `/learn/${module}/${id}/`, module, title, minutes })),
-  );
-
-const renderLinkRow = (path: string, title: string, end?: string) => (
-  <LinkRow key={path} href={href(path)} end={end}>
-    {title}
-  </LinkRow>
-);

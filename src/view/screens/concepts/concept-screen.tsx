@@ -11,7 +11,8 @@ import { useScreenModel } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { ReferencesProvider } from '#view/features/reading/references-provider.tsx';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import { getMainAction } from './concept-action.ts';
+import { describeDueCards, getMainAction } from './concept-action.ts';
+import { ConceptCards } from './concept-cards.tsx';
 import { loadConcept, type ConceptData } from './concept-data.ts';
 import { ConceptDetails } from './concept-details.tsx';
 import { createConceptModel, type ConceptState } from './concept-model.ts';
@@ -66,7 +67,12 @@ function ConceptView({ data }: { readonly data: ConceptData }) {
         )}
         {concept.isKey && !state && !model.error.value && <MasteryPanelPlaceholder />}
         {state?.mastery && state.mastery.parts.length > 0 && (
-          <MasteryPanel mastery={state.mastery} collection={state.collection} onOpenLesson={onOpenLesson} />
+          <MasteryPanel
+            mastery={state.mastery}
+            standing={state.collection.studyRows}
+            cardList={<ConceptCards concept={concept} model={model} />}
+            onOpenLesson={onOpenLesson}
+          />
         )}
         <ConceptDetails data={data} model={model} />
         <StorageNotice error={model.error.value} onRetry={() => void model.retry()} />
@@ -113,16 +119,17 @@ interface MainButtonProps {
 
 function MainButton({ state, onOpenLesson }: MainButtonProps): VNode | null {
   const action = getMainAction(state);
+  const dueText = describeDueCards(state, action);
   if (!action) {
     const isWaiting = state.mastery && state.mastery.status !== 'mastered' && state.mastery.parts.length > 0;
     return isWaiting ? (
       <Footer isOneRow>
-        <p class="quiet">You’ve done what you can today. The rest can only count on a later day.</p>
+        <p class="quiet">You’ve done what you can today. {dueText || 'The rest can only count on a later day.'}</p>
       </Footer>
     ) : null;
   }
   return (
-    <Footer isOneRow>
+    <Footer isOneRow hint={dueText}>
       {/* Cramming doesn't complete any part, so it isn't presented as the next step. */}
       <Button
         variant={action.kind === 'cram' ? 'plain' : 'go'}

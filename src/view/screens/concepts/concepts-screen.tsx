@@ -12,7 +12,6 @@ import { FilterField } from '#view/features/page/filter-field.tsx';
 import { useFilterText } from '#view/features/page/list-state.ts';
 import { PageHeader } from '#view/features/page/page-header.tsx';
 import type { Screen } from '#view/features/page/screen.ts';
-import { formatMasteryStatus } from '#view/features/mastery/mastery-text.ts';
 import { useCollection } from '#view/features/memory/use-collection.ts';
 import { ConceptTile } from '#view/features/modules/concept-tile.tsx';
 import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx';
@@ -100,16 +99,9 @@ function KeyConcepts({ matches, modules, masteries }: KeyConceptsProps) {
     <ul class={styles.keys} aria-label="Key concepts">
       {keyConcepts.map((concept) => {
         const mastery = masteries.find((candidate) => candidate.concept.id === concept.id);
-        const kicker = mastery ? (
-          <span class={styles.status} data-status={mastery.status}>
-            {formatMasteryStatus(mastery)}
-          </span>
-        ) : (
-          `Module ${concept.module}`
-        );
         return (
           <li key={concept.id} data-hue={modules.find(({ id }) => id === concept.module)?.hue}>
-            <ConceptTile concept={concept} kicker={kicker} />
+            <ConceptTile concept={concept} kicker={`Module ${concept.module}`} mastery={mastery} />
           </li>
         );
       })}

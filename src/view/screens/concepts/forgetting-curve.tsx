@@ -26,7 +26,7 @@ export function ForgettingCurve({
         <>
           <RecallChart curve={curve} />
           <p class="quiet">
-            The line is your chance of recall. Each dot is a review, and the dashed part is the forecast.
+            The line is your chance of remembering. Each dot is a review, and the dashed part is the forecast.
           </p>
         </>
       ) : (

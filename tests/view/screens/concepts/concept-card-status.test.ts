@@ -75,14 +75,14 @@ function formatStatus(overrides: Partial<CardRow> | null, deckCard = card, setti
 }
 
 test('a card that was never graded is new', () => {
-  expect(formatStatus(null)).toBe('new');
-  expect(formatStatus({ memory: null, dueDay: null, lastDay: null })).toBe('new');
+  expect(formatStatus(null)).toBe('not seen yet');
+  expect(formatStatus({ memory: null, dueDay: null, lastDay: null })).toBe('not seen yet');
 });
 
 test('a card shows when it’s next due, and how likely the learner is to recall it now', () => {
-  expect(formatStatus({})).toBe('due in 9 days · estimated recall 100\u00a0%');
+  expect(formatStatus({})).toBe('due in 9 days · 100\u00a0% chance of remembering');
   // The card's stability is 10 days, which is the time that recall takes to fall to 90 %.
-  expect(formatStatus({ lastDay: today - 10 })).toBe('due in 9 days · estimated recall 90\u00a0%');
+  expect(formatStatus({ lastDay: today - 10 })).toBe('due in 9 days · 90\u00a0% chance of remembering');
 });
 
 test('with a weekly review, a card is due on the day of that review', () => {
@@ -95,7 +95,7 @@ test('an overdue card is shown as due today', () => {
 });
 
 test('if the clock was set back, recall is still at most 100 %', () => {
-  expect(formatStatus({ lastDay: today + 5 })).toContain('estimated recall 100\u00a0%');
+  expect(formatStatus({ lastDay: today + 5 })).toContain('100\u00a0% chance of remembering');
 });
 
 test('a buried card is due on the day that it’s unburied', () => {
@@ -107,13 +107,13 @@ test('a suspended card is shown as suspended', () => {
 });
 
 test('a card with a new major revision is new again', () => {
-  expect(formatStatus({}, { ...card, rev: '2.0' })).toBe('new');
+  expect(formatStatus({}, { ...card, rev: '2.0' })).toBe('not seen yet');
 });
 
 test('the summary leaves out states that no card has', () => {
   const cards = [undefined, undefined, startedRow, { ...startedRow, isSuspended: true }].map((cardRow) =>
     toCardWithStatus(card, cardRow, today),
   );
-  expect(formatStatusCounts(cards)).toBe('2 new, 1 started, 1 suspended');
-  expect(formatStatusCounts(cards.slice(0, 2))).toBe('2 new');
+  expect(formatStatusCounts(cards)).toBe('2 not seen yet, 1 started, 1 suspended');
+  expect(formatStatusCounts(cards.slice(0, 2))).toBe('2 not seen yet');
 });

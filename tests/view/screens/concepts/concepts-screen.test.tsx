@@ -47,14 +47,11 @@ test('the slash key moves the focus to the search field', async () => {
   expect(document.activeElement).toBe(getSearchField());
 });
 
-test('a glossary term shows that it’s been added to the reviews, a key concept shows its status, and both update immediately', async () => {
+test('a glossary term shows that it’s been added to the reviews as soon as it is', async () => {
   const services = fakeServices();
   await renderConcepts(services);
   await appendTestEvents(services, { kind: 'conceptKept', concept: 'bridge' });
   await waitFor(() => expect(getEntry('Bridge')?.textContent).toContain('kept'));
-  expect(getEntry('Crossing')?.textContent).toContain('Not started');
-  await appendTestEvents(services, { kind: 'sectionRead', module: '9.1', section: 'two-harbours' });
-  await waitFor(() => expect(getEntry('Crossing')?.textContent).toContain('Cards and quiz left'));
 });
 
 test('the concepts are also shown if the log cannot be read', async () => {
