@@ -99,7 +99,7 @@ function LearnView({ data: { index, front, drawings } }: { readonly data: LearnD
         ))}
       </div>
       {examItemCount > 0 && (
-        <div class={styles.more}>
+        <div class={styles.exam}>
           <ExamTile itemCount={examItemCount} caseCount={countExamCases(index.cases)} status={examStatus} />
         </div>
       )}
