@@ -75,11 +75,7 @@ export function CheckResultActions({
   return (
     <>
       {secondAction && secondary}
-      <StudyFooter
-        canScroll
-        secondary={!secondAction && secondary}
-        hint={mainAction?.hint ?? secondAction?.hint ?? quietAction?.hint}
-      >
+      <StudyFooter canScroll secondary={!secondAction && secondary} hint={mainAction?.hint ?? secondAction?.hint}>
         {[secondAction, mainAction].map(
           (action) =>
             action && (
