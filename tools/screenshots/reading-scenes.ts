@@ -121,7 +121,7 @@ export const readingScenes: readonly ScreenshotScene[] = [
         missed: [1, 3, 5, 8],
       });
     },
-    readyText: 'Try check 5.1 again',
+    readyText: 'Not passed',
   },
   {
     name: 'today-after-pause',

@@ -82,6 +82,6 @@ const toOption = ({ minutes, label, fit }: MinutesChoice): AnswerOption => ({
 /** A deadline needs more than the finish dates suggest, so the page says why. */
 function describeChoices(collection: Collection | undefined): string {
   const deadline = collection && getDayWork(collection).deadline;
-  if (!deadline) return 'Your review, lessons and practice will fit into that time. You can always do more.';
-  return `To be ready by ${formatDate(deadline.day, collection.today)}, you also need time for reviews and practice after the lessons.`;
+  if (!deadline) return 'Your review, sections and practice will fit into that time. You can always do more.';
+  return `To be ready by ${formatDate(deadline.day, collection.today)}, you also need time for reviews and practice after the last section.`;
 }

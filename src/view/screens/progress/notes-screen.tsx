@@ -48,7 +48,7 @@ function NotesView({ data: { title, modules } }: { readonly data: TrackIndex }) 
       <StorageNotice error={error} onRetry={retry} />
       {notes && seenNotes.size === 0 && (
         <EmptyState title="No notes yet" action={<Button href={href('/learn/')}>Choose a section</Button>}>
-          Tap the bookmark at the top of a lesson to mark a paragraph, or answer the question at the end of a section.
+          Tap the bookmark at the top of a section to mark a paragraph, or answer the question at its end.
         </EmptyState>
       )}
       {notes && notes.length > 0 && (
