@@ -68,13 +68,13 @@ function ExamStart({ model }: { readonly model: AttemptModel }): VNode {
       <StartHeader count={itemCount} attempt={openAttempt} title="See what you know">
         {answeredCount > 0
           ? `You’ve answered ${answeredCount} of ${openAttempt?.items.length}. You’ll see the answers at the end.`
-          : `There are two questions on each concept${ending}.`}
+          : `Two questions on each concept${ending}. It takes about ${estimateExamMinutes(itemCount, caseCount)} minutes.`}
       </StartHeader>
       {answeredCount === 0 && (
         <ul class={styles.rules}>
-          <li>It takes about {estimateExamMinutes(itemCount, caseCount)} minutes.</li>
           <li>There’s no pass mark or time limit.</li>
-          <li>Answers are final, and marked at the end.</li>
+          <li>You can’t change an answer.</li>
+          <li>You see the results at the end.</li>
         </ul>
       )}
       <AttemptHistory model={model} />
