@@ -57,13 +57,13 @@ test('Checks and quizzes lists the exam and every quiz, with its latest result o
   await appendTestEvents(
     services,
     ...buildFinishedQuiz('quiz-raft', 3),
-    ...buildFinishedQuiz('quiz-latency', 4),
+    ...buildFinishedQuiz('quiz-latency', 3),
     ...buildOpenQuiz('quiz-crdts', 2),
   );
   await renderScreen(checksScreen, {}, services);
   expect(listQuizPaths()).toEqual([...track.keyConcepts.map(({ id }) => `/quiz/${id}/`), '/exam/']);
-  await expectLinkText('/quiz/raft/', /Raft\sNot passed, 3 of 5$/);
-  await expectLinkText('/quiz/latency/', /Passed, 4 of 5$/);
+  await expectLinkText('/quiz/raft/', /Raft\sPassed, 5 of 5$/);
+  await expectLinkText('/quiz/latency/', /Not passed, 3 of 5$/);
   await expectLinkText('/quiz/crdts/', /2 of 5 answered$/);
   await expectLinkText('/quiz/consensus/', /Not taken yet$/);
   await expectLinkText('/exam/', /7 of 20 answered$/);
