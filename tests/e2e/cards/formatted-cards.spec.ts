@@ -119,7 +119,7 @@ test('a formula that has never been shown works offline, and until it would, Set
   await expect((await openOwnCard(page, 'Card 3?')).locator('math mfrac')).toBeVisible();
   await page.evaluate(() => caches.delete(`quorum-on-demand ${location.origin}/`));
   await open(page, 'you/settings/');
-  await expect(page.getByRole('region', { name: 'This device' })).toContainText(/couldn’t download.*formulas/);
+  await expect(page.getByRole('region', { name: 'Offline use' })).toContainText(/couldn’t download.*formulas/);
 });
 
 test('a long answer leaves its question in view', async ({ page }) => {

@@ -107,17 +107,6 @@ test('Show answer and the progress bar line up with the card, in a review and wh
   }
 });
 
-test('a deck’s count for today doesn’t cover its drawing', async ({ page, site }) => {
-  await seedStudiedWeeks(page, site.url);
-  await open(page, 'cards/');
-  const tile = page
-    .getByRole('listitem')
-    .filter({ hasText: /\d today/ })
-    .first();
-  const countEdges = await getEdges(tile.getByText(/\d today/));
-  expect(countEdges.top).toBeGreaterThan((await getEdges(tile.locator('svg').first())).bottom);
-});
-
 test('the primary button only shows its Enter hint while shortcuts are on', async ({ page }) => {
   const readKeyHint = () => primaryButton(page).evaluate((element) => getComputedStyle(element, '::after').content);
   await open(page, 'check/5.1/');

@@ -50,6 +50,28 @@ test('with disclosures closed, each tab stays within its word budget, on a phone
   }
 });
 
+test('each tab’s header links to Settings, even on the narrowest phone, and its back arrow returns to that tab', async ({
+  page,
+  site,
+}) => {
+  await seedStudiedWeeks(page, site.url);
+  await page.setViewportSize({ width: 320, height: 640 });
+  for (const [path, name] of Object.entries({
+    '': 'Today',
+    'learn/': 'Learn',
+    'practise/': 'Practise',
+    'you/': 'Progress',
+  })) {
+    await open(page, path);
+    if (path === '') await expect(visibleText(page, /days of study$/)).toBeVisible();
+    await page.evaluate(() => Object.assign(document.documentElement.dataset, { text: 'larger' }));
+    await expect(main(page).getByRole('link', { name: 'Search' })).toBeInViewport({ ratio: 1 });
+    await main(page).getByRole('link', { name: 'Settings' }).tap();
+    await page.getByRole('link', { name: `Back to ${name}` }).tap();
+    await expect(page).toHaveURL(site.url + path);
+  }
+});
+
 test('a URL fragment expands its target, and a citation shows its collapsed source', async ({ page }) => {
   const sourceId = /\[@([\w-]+)/.exec(JSON.stringify(readModuleContent('5.1').module.didYouKnow))?.[1];
   for (const path of [
@@ -103,15 +125,15 @@ test('on the narrowest phone nothing in a module’s card is cut off, even with 
   await expect(page.locator('html')).toHaveAttribute('data-visit', 'same');
 });
 
-test('with the largest text, Practise shows its five activities as rows on one screen', async ({ page }) => {
+test('with the largest text, Practise shows its six activities as rows on one screen', async ({ page }) => {
   await open(page, 'practise/');
-  await expect(visibleText(page, /(\d+|left) today/)).toBeVisible();
+  await expect(visibleText(page, 'Not started')).toBeVisible();
   const activities = main(page).getByRole('listitem');
   const countColumns = async () =>
     new Set(await activities.evaluateAll((items) => items.map((item) => item.getBoundingClientRect().left))).size;
   expect(await countColumns()).toBe(2);
   await page.evaluate(() => Object.assign(document.documentElement.dataset, { text: 'larger' }));
-  await expect(activities).toHaveCount(5);
+  await expect(activities).toHaveCount(6);
   for (const width of [360, 412]) {
     await page.setViewportSize({ width, height: 740 });
     expect(await countColumns()).toBe(1);

@@ -44,7 +44,7 @@ test('an online visit restores every lost file, and the app works offline again'
 
 test('Settings says that the device isn’t ready for offline use while a file is missing', async ({ page }) => {
   const site = await serveReplaceable(thisVersion);
-  const offlineSection = page.getByRole('region', { name: 'This device' });
+  const offlineSection = page.getByRole('region', { name: 'Offline use' });
   try {
     await open(page, `${site.url}you/settings/`);
     await expect(offlineSection).toContainText(READY_MESSAGE);

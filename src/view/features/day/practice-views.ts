@@ -111,7 +111,7 @@ export const practiceViews: { readonly [Kind in Practice['kind']]: PracticeView<
 
 export const getPracticeView = ({ kind }: Practice): PracticeView<Practice> => practiceViews[kind];
 
-export const formatExamSize = (itemCount: number, caseCount: number): string =>
+const formatExamSize = (itemCount: number, caseCount: number): string =>
   formatCount(itemCount, 'question') + (caseCount > 0 ? ` and ${formatCount(caseCount, 'case')}` : '');
 
 const formatScore = (result?: Record<'right' | 'of', number>): string =>

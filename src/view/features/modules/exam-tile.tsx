@@ -5,7 +5,6 @@ import { toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { Tile } from '#view/ui/drawing/tile.tsx';
-import { formatExamSize } from '#view/features/day/practice-views.ts';
 import { formatDate } from '#view/features/formatting/format-date.ts';
 import { EXAM_PATH } from './quiz-paths.ts';
 import { QuizRing, formatUnfinishedStatus } from './quiz-status.tsx';
@@ -23,7 +22,7 @@ export function ExamTile({ itemCount, caseCount, status }: ExamTileProps): VNode
     <Tile
       href={href(EXAM_PATH)}
       picture={<QuizRing status={status} itemCount={itemCount} />}
-      kicker={`${formatExamSize(itemCount, caseCount)} · ${estimateExamMinutes(itemCount, caseCount)} min`}
+      kicker={`${estimateExamMinutes(itemCount, caseCount)} min`}
       title="Final exam"
       note={status ? formatExamStatus(status, toStudyDay(clock.now())) : 'Covers the key concepts'}
     />

@@ -22,7 +22,7 @@ import styles from './device-section.module.css';
  */
 export function DeviceSection(): VNode {
   return (
-    <PageSection title="This device">
+    <PageSection title="Offline use">
       <div class={`box lines ${styles.statuses}`}>
         <OfflineStatus />
         <InstallStatus />

@@ -9,7 +9,6 @@ import { CASES_PATH } from '#view/features/cases/case-links.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { caseScreen } from '#view/screens/attempt/case/case-screen.tsx';
 import { examScreen } from '#view/screens/attempt/quiz/exam-screen.tsx';
-import { checksScreen } from '#view/screens/practise/checks-screen.tsx';
 import { practiseScreen } from '#view/screens/practise/practise-screen.tsx';
 import { courseRecordScreen } from '#view/screens/progress/course-record-screen.tsx';
 import { progressScreen } from '#view/screens/progress/progress-screen.tsx';
@@ -47,7 +46,6 @@ async function listMentions(learner: DailyLearner): Promise<readonly boolean[]> 
   for (const [page, loadedText] of [
     [progressScreen, /^finished$/],
     [courseRecordScreen, /^3 attempts$/],
-    [checksScreen, /passed/i],
     [examScreen, /^There are two questions/],
     [practiseScreen, /checks passed$/],
   ] as const) {
