@@ -18,7 +18,7 @@ test('every path has a page with one h1, no style attribute and no personal data
   }
 });
 
-/** Matches anything on the Progress and Settings pages that depends on the learner, such as a count or a date. */
+/** Matches anything on the Settings page that depends on the learner, such as a count or a date. */
 const PERSONAL_DATA_PATTERN = /<b>\d|November|role="switch"|type="range"|bytes/;
 
 test.each<[string, string, readonly string[], RegExp | null]>([
@@ -27,7 +27,7 @@ test.each<[string, string, readonly string[], RegExp | null]>([
   ['/concepts/crossing/', 'Crossing', ['There is water between.'], /\d cards?\b|next review|North hears nothing/],
   ['/questions/review/', 'Design review', [], /<textarea/],
   ['/search/', 'Search', ['type="search"'], null],
-  ['/you/', 'Progress', ['The course has 1 section.', '/learn/9.1/two-harbours/'], PERSONAL_DATA_PATTERN],
+  ['/you/', 'Progress', ['section done', '/concepts/crossing/'], /data-lit|data-done|November/],
   ['/you/settings/', 'Settings', ['Progress', 'Sync'], PERSONAL_DATA_PATTERN],
 ])(
   '%s has its title and its text, but nothing that depends on the learner',

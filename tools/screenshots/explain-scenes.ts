@@ -62,6 +62,6 @@ export const explainScenes: readonly ScreenshotScene[] = [
     name: 'you-weakest',
     path: 'you/',
     study: async (learner, course) => void (await takeSecondExam(learner, course)),
-    readyText: 'Your weakest ideas',
+    readyText: 'Weak spots',
   },
 ];

@@ -61,7 +61,7 @@ export const learnerScenes: readonly ScreenshotScene[] = [
   { name: 'today-day-off', path: '', study: setDeadlineIn(21), readyText: 'is a day off' },
   { name: 'today-deadline-last-day', path: '', study: setDeadlineIn(0, 0), readyText: 'last study day' },
   { name: 'today-deadline-on-track', path: '', study: setDeadlineIn(60, 0b111_1111), readyText: 'on track' },
-  { name: 'progress-deadline', path: 'you/', study: setDeadlineIn(21), readyText: 'This date needs' },
+  { name: 'progress-deadline', path: 'you/', study: setDeadlineIn(21), readyText: 'needs about' },
   { name: 'minutes', path: 'minutes/', study: noExtraStudy, readyText: /^20 minutes: finish/ },
   { name: 'minutes-deadline', path: 'minutes/', study: setDeadlineIn(13, 0), readyText: /^20 minutes: finish/ },
   {

@@ -9,7 +9,6 @@ import {
   openReview,
   showAnswer,
 } from '../support/learner.ts';
-import { fillNewCard, saveCard } from '../support/own-cards.ts';
 import { firstQuestionOption } from '../support/first-question.ts';
 
 test.use({ serviceWorkers: 'block' });
@@ -121,12 +120,9 @@ test('progress, arrows and the footer are visible in a dark contrast theme, even
 
 test('a progress bar has an outline in a contrast theme', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
-  await open(page, 'cards/');
-  await fillNewCard(page, 'Which port does DNS use?', '53');
-  await saveCard(page);
   await open(page, 'you/');
   const textColour = await page.evaluate(() => getComputedStyle(document.body).color);
-  await expect(page.locator('progress')).toHaveCSS('border-top-color', textColour);
+  await expect(page.locator('main h2 + [aria-hidden]').first()).toHaveCSS('border-top-color', textColour);
 });
 
 test('collapsed sections expand for printing, and collapse again afterwards', async ({ page }) => {

@@ -130,7 +130,7 @@ test('a case from Today survives a reload at each step, keeps the learner’s wo
   await test.step('the results count each case once', async () => {
     const others = listOtherCases();
     const formatResult = (rightCount: number): string => `${rightCount} of ${rightCount + 1} right`;
-    for (const path of ['you/', 'you/record/', 'practise/']) {
+    for (const path of ['you/record/', 'practise/']) {
       await open(page, path);
       await expect(main(page).getByRole('link', { name: /^Cases/ })).toContainText(formatResult(others.length));
     }

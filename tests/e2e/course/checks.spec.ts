@@ -113,7 +113,7 @@ test('an expert tests out of two modules, skips a section, takes a note, finishe
   await tap(page, 'Bookmark this step');
   await expect(page.getByRole('textbox', { name: 'Your note' })).toBeFocused();
   await page.keyboard.type('Ask Ingrid about this');
-  await open(page, 'you/');
+  await open(page, 'you/record/');
   await tap(page, /^Your notes and bookmarks/);
   await expect(page.getByText('2 notes')).toBeVisible();
   await open(page, 'search/?q=ingrid');
@@ -166,9 +166,8 @@ test('a learner fails a check, works through the mistakes, reviews them the next
   await waitForSection(page);
 
   await open(page, 'you/');
-  await tap(page, 'Course record');
-  await page.locator('summary', { hasText: 'Checks' }).click();
-  await tap(page, /of 10, not passed yet/);
+  await tap(page, 'All attempts');
+  await tap(page, /of 10, below the pass mark/);
   await missedQuestionLinks(page).first().tap();
   for (const nextLabel of ['Next mistake', 'Next mistake', 'Retry the missed questions']) {
     await expect(page.locator('main h1')).toBeFocused();

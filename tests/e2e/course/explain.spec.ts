@@ -81,7 +81,7 @@ test('Progress leads to practice that clears a weak idea, even across a reload',
     learner.goTo(0);
   });
   await open(page, 'you/');
-  const button = page.getByRole('link', { name: /^Practise it/ });
+  const button = page.getByRole('link', { name: /^Review it/ });
   await expect(button).toBeInViewport({ ratio: 1 });
   await button.click();
   await expect(reviewCounter(page)).toHaveText(/^1 of \d+$/);
@@ -92,6 +92,6 @@ test('Progress leads to practice that clears a weak idea, even across a reload',
   for (let graded = 1; graded < cardCount; graded++) await gradeCard(page, 'Good');
   await expect(page.getByText(/^You have no misses left in/)).toBeVisible();
   await page.getByRole('link', { name: 'Done', exact: true }).click();
-  await page.getByRole('link', { name: /^Course record/ }).waitFor();
-  await expect(page.getByRole('heading', { name: /^Your weakest/ })).toHaveCount(0);
+  await page.getByRole('link', { name: /^History and course record/ }).waitFor();
+  await expect(page.getByRole('heading', { name: /^Weak spot/ })).toHaveCount(0);
 });

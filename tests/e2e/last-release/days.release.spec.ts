@@ -67,10 +67,10 @@ async function explainRaft(page: Page): Promise<void> {
   await expectFocusOn(page, /^You covered 0 of/);
 }
 
-/** Returns whether Progress shows each module as passed. */
+/** Returns whether the course record shows each module as passed. */
 async function readPassedModules(page: Page): Promise<readonly boolean[]> {
-  await open(page, 'you/');
-  await page.getByRole('link', { name: /^Course record/ }).waitFor();
+  await open(page, 'you/record/');
+  await page.getByText(/^This record is self-assessed/).waitFor();
   const links = page.getByRole('list', { name: 'Modules' }).locator('a[href^="/learn/"]');
   return (await links.allTextContents()).map((text) => /(?<!not )passed/i.test(text));
 }

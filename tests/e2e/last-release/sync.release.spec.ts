@@ -154,7 +154,7 @@ test('the last release and this version agree on what is done and passed', async
   await expect.poll(() => readStoredRow(phone, 'section', 'agreeing-on-one-value')).toMatchObject({ isSkipped: true });
   await syncBothDevices(phone, laptop);
   for (const page of [laptop, phone]) {
-    await open(page, 'you/');
+    await open(page, 'you/record/');
     const modules = page.getByRole('list', { name: 'Modules' }).getByRole('link');
     await expect(modules).toContainText([/\b(\d+) of \1\b.*passed/i, /1 of \d+.*1 skipped/]);
   }

@@ -46,7 +46,7 @@ const listCases: readonly ListCase[] = [
   { path: 'cards/?all', linkUrlPart: '/cram/', buttons: ['Show 100 more', 'Select', 'All'] },
   { path: 'cards/?module=5.2', linkUrlPart: '/import/', lateSelectors: ['li'] },
   { path: 'search/', linkUrlPart: '/concepts/', query: 'clock', buttons: ['Show 8 more'] },
-  { path: 'you/', linkUrlPart: '/learn/5.3/', lateSelectors: ['text=Course record'], isBackOnly: true },
+  { path: 'you/', linkUrlPart: '/concepts/crdts/', lateSelectors: ['text=Course record'], isBackOnly: true },
   { path: 'you/settings/', linkUrlPart: '/you/sources/', lateSelectors: ['input:checked', 'text=offline use'] },
   { path: 'you/notes/', linkUrlPart: '/learn/', isBackOnly: true, needsLearnerData: true },
   { path: 'you/record/', linkUrlPart: '/check/', isBackOnly: true, needsLearnerData: true },

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { hasAdditions } from '#tests/support/pinned-course.ts';
 import { expect, open, test } from '../support/app-test.ts';
-import { readConceptPages, readModuleContent } from '../support/course.ts';
+import { readModuleContent } from '../support/course.ts';
 import { seedStudiedWeeks } from '../support/studied-weeks.ts';
 
 test.use({ viewport: { width: 360, height: 740 }, contextOptions: { reducedMotion: 'reduce' } });
@@ -10,15 +10,9 @@ test.use({ viewport: { width: 360, height: 740 }, contextOptions: { reducedMotio
 const main = (page: Page) => page.getByRole('main');
 const visibleText = (page: Page, text: string | RegExp) => main(page).getByText(text).filter({ visible: true }).first();
 
-/**
- * Counts the page's visible words. Numbers and the labels in drawings count, but the calendar's dates don't, and nor
- * does the review chart's text for screen readers.
- */
+/** Counts the page's visible words, including numbers and the labels in drawings. */
 async function countPageWords(page: Page): Promise<number> {
-  const countWords = (text: string): number => text.split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word)).length;
-  const dates = await page.getByRole('img', { name: /^You studied on/ }).allInnerTexts();
-  const chartText = await page.getByRole('list', { name: 'Days with reviews' }).allInnerTexts();
-  return countWords(await main(page).innerText()) - countWords([...dates, ...chartText].join(' '));
+  return (await main(page).innerText()).split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word)).length;
 }
 
 /** `maxWordsOnLaptop` overrides `maxWords` on a laptop, and `readyText` shows that the page has loaded. */
@@ -29,7 +23,7 @@ const wordBudgets = [
   { path: 'learn/5.1/', maxWords: 400, readyText: 'min left' },
   { path: 'learn/5.2/', maxWords: 400, readyText: 'Next · ' },
   { path: 'learn/5.3/', maxWords: 400, readyText: 'Next · ' },
-  { path: 'you/', maxWords: 190, maxWordsOnLaptop: 215, readyText: 'Your reviews' },
+  { path: 'you/', maxWords: 150, readyText: 'History and course record' },
 ];
 
 test('with disclosures closed, each tab stays within its word budget, on a phone and on a laptop', async ({
@@ -93,33 +87,28 @@ test('a URL fragment expands its target, and a citation shows its collapsed sour
   await expect(page.getByRole('dialog', { name: /^Source \d/ })).toBeInViewport();
 });
 
-test('on the narrowest phone nothing in a module’s card is cut off, even with the largest text, and a concept opens', async ({
+test('on the narrowest phone nothing on Progress is cut off, even with the largest text, and a concept opens', async ({
   page,
   site,
 }) => {
   await seedStudiedWeeks(page, site.url);
   await open(page, 'you/');
-  await expect(visibleText(page, 'Your reviews')).toBeVisible();
+  await expect(visibleText(page, 'History and course record')).toBeVisible();
   await page.setViewportSize({ width: 320, height: 568 });
-  const conceptLinks = page.getByRole('list', { name: 'Key concepts' }).getByRole('link');
-  // Modules that haven't been started take one line.
-  await expect(conceptLinks).toHaveCount(
-    readConceptPages().concepts.filter(({ isKey, module }) => isKey && module === '5.1').length,
-  );
   for (const textSize of ['', 'larger']) {
     await page.evaluate(
       (size) => Object.assign(document.documentElement.dataset, { text: size, visit: 'same' }),
       textSize,
     );
-    const clippedTexts = await page
-      .getByRole('list', { name: 'Modules' })
-      .locator('li, a')
+    const clippedTexts = await main(page)
+      .locator('section, li, th, div:has(> table)')
       .evaluateAll((elements) =>
         elements.filter((element) => element.scrollWidth > element.clientWidth).map((element) => element.textContent),
       );
     expect(clippedTexts).toEqual([]);
   }
-  await conceptLinks.filter({ hasText: /^Latency/ }).tap();
+  // The link covers its whole row.
+  await page.getByRole('row', { name: /^Latency/ }).tap({ position: { x: 240, y: 20 } });
   await expect(page.getByRole('heading', { level: 1, name: 'Latency' })).toBeVisible();
   // The marker is still set, so the app handled the link itself, without loading a new document.
   await expect(page.locator('html')).toHaveAttribute('data-visit', 'same');

@@ -182,9 +182,7 @@ test('content that npm start has cached still fails the content check, and stops
 
 test('Progress lists the added key concept', async ({ page }) => {
   await openApp(page, `${mainServer.url}you/`);
-  // On a narrower screen, a module that hasn't been started takes one line.
-  await page.setViewportSize({ width: 1280, height: 740 });
-  await expect(page.getByRole('list', { name: 'Modules' })).toContainText('Backpressure and Load Shedding', {
+  await expect(page.getByRole('table', { name: 'Concepts' })).toContainText('Backpressure and Load Shedding', {
     useInnerText: true,
   });
 });

@@ -12,7 +12,7 @@ test.use({ viewport: { width: 360, height: 740 }, serviceWorkers: 'block' });
 
 /** Returns the number of cards that the Progress tab forecasts for `day`. */
 async function readForecastCount(page: Page, day: string): Promise<string> {
-  await open(page, 'you/');
+  await open(page, 'you/record/');
   const forecast = page.getByText(`Your next review is on ${day}`);
   return /(\d+) cards?/.exec(await forecast.innerText())?.[1] ?? '';
 }

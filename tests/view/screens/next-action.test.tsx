@@ -16,7 +16,6 @@ import { createReviewModel, type ReviewModel } from '#view/screens/review/review
 import { isBusy } from '#view/screens/review/review-state.ts';
 import { ReviewEnd } from '#view/screens/review/review-end.tsx';
 import { courseEndScreen } from '#view/screens/progress/course-record-screen.tsx';
-import { progressScreen } from '#view/screens/progress/progress-screen.tsx';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { unwrapValue } from '#tests/support/stores.ts';
 import { appendTestEvents } from '#tests/support/studying.ts';
@@ -223,12 +222,9 @@ async function expectCourseToAgree(): Promise<void> {
   await waitUntil(() => expect(document.querySelector('[data-next]')?.getAttribute('href')).toBe(path));
   await showScreen(moduleScreen, { module: plan.step.module.id });
   await waitUntil(() => expect(getMainPath()).toBe(path));
-  await showScreen(progressScreen);
-  await waitUntil(() => expect(getPageText()).toContain('Course record'));
-  expect(document.querySelector(`[aria-label=Modules] [href="${path}"]`)).not.toBeNull();
 }
 
-test('after any history, the wrap-ups, Learn, the module page and Progress lead to the same place as Today', async () => {
+test('after any history, the wrap-ups, Learn and the module page lead to the same place as Today', async () => {
   const casesSeen = new Set<string>();
   await fc.assert(
     fc.property(anyHistory, anySection, fc.constantFrom(5, 10, 20), async (days, lastSection, minutes) => {

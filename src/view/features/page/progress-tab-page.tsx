@@ -18,32 +18,26 @@ const otherTabLinks = [
 ];
 
 interface ProgressTabPageProps {
-  readonly title: 'Progress' | (typeof settingsPages)[number]['title'];
+  readonly title: (typeof settingsPages)[number]['title'];
   /** Shown between the header and the sections. */
   readonly notice: ComponentChildren;
   /** Two stacks of sections, which sit side by side on a wide screen. */
   readonly children: ComponentChildren;
 }
 
-/** The shared layout for Progress, Settings and Sync. On a wide screen, the sidebar replaces the links between them. */
+/** The shared layout for Settings and Sync. On a wide screen, the sidebar replaces the links between them. */
 export function ProgressTabPage({ title, notice, children }: ProgressTabPageProps) {
   const backLink = useLinkToPreviousTab();
   return (
     <div class={`stack ${styles.page}`} data-wide>
-      {title === 'Progress' ? (
-        <PageHeader title={title} />
-      ) : (
-        <>
-          <PageHeader title={title} back={backLink} />
-          <nav class={styles.pages} aria-label="Settings and sync">
-            {settingsPages.map((page) => (
-              <a key={page.path} href={href(page.path)} aria-current={page.title === title ? 'page' : undefined}>
-                {page.title}
-              </a>
-            ))}
-          </nav>
-        </>
-      )}
+      <PageHeader title={title} back={backLink} />
+      <nav class={styles.pages} aria-label="Settings and sync">
+        {settingsPages.map((page) => (
+          <a key={page.path} href={href(page.path)} aria-current={page.title === title ? 'page' : undefined}>
+            {page.title}
+          </a>
+        ))}
+      </nav>
       {notice}
       <div class={`stack ${styles.columns}`}>{children}</div>
     </div>

@@ -5,7 +5,6 @@ import { listWeakestIdeas } from '#study/planner/weak-ideas.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
 import { Button } from '#view/ui/controls/button.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
-import { Icon } from '#view/ui/styles/icon.tsx';
 import { describeEvidence, getIdeaPath, getIdeasPracticeLink } from './weak-idea-text.ts';
 import styles from './weakest-ideas.module.css';
 
@@ -15,7 +14,7 @@ interface WeakestIdeasProps {
   readonly isPrimary: boolean;
 }
 
-/** The learner's three weakest ideas, each with its evidence and a link to its section, and a button to practise them. */
+/** The learner's three weakest spots, each with its reason and a link to its section, and a button to practise them. */
 export function WeakestIdeas({ collection, heading: Heading, isPrimary }: WeakestIdeasProps): VNode | null {
   const ideas = listWeakestIdeas(collection);
   if (ideas.length === 0) return null;
@@ -23,13 +22,12 @@ export function WeakestIdeas({ collection, heading: Heading, isPrimary }: Weakes
   const missCount = ideas.flatMap(({ misses }) => misses).length;
   return (
     <section class={styles.ideas}>
-      <Heading>Your weakest {pluralise(ideas.length, 'idea')}</Heading>
+      <Heading>{pluralise(ideas.length, 'Weak spot')}</Heading>
       <ol class="lines">
         {ideas.map((idea) => (
           <li key={idea.section.id} data-hue={idea.module.hue}>
             <LinkRow href={href(getIdeaPath(idea))}>
               <span class={styles.idea}>
-                <Icon name="cross" />
                 <b>{idea.section.title} </b>
                 <small>{describeEvidence(collection, idea)}</small>
               </span>

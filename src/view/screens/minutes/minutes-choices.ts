@@ -1,8 +1,8 @@
 /** The choices on the minutes page, and what each one means for the course and for a deadline. */
 import type { Collection } from '#study/planner/collection.ts';
-import { computeDeadlinePace, forecastCourseEnd, getDeadlinePace } from '#study/planner/pace.ts';
+import { computeDeadlinePace, getDeadlinePace } from '#study/planner/pace.ts';
 import { getDayWork } from '#study/planner/work.ts';
-import { formatDate } from '#view/features/formatting/format-date.ts';
+import { describeCourseEnd } from '#view/features/day/course-end-text.ts';
 
 export interface MinutesChoice {
   readonly minutes: number;
@@ -15,7 +15,6 @@ export interface MinutesChoice {
 export type DeadlineFit = 'enough' | 'tight' | 'tooFew';
 
 const USUAL_MINUTES = [5, 10, 20, 30, 45, 60];
-const DAYS_PER_MONTH = 30;
 
 /** Lists the usual minutes, the learner's own and those that a deadline needs. */
 export function listMinutesChoices(collection: Collection): readonly MinutesChoice[] {
@@ -29,15 +28,6 @@ export function listMinutesChoices(collection: Collection): readonly MinutesChoi
       label: hasStepsLeft ? `${minutes} minutes: ${describeCourseEnd(collection, minutes)}` : `${minutes} minutes`,
       fit: pace.kind === 'noDeadline' ? undefined : getDeadlineFit(collection, minutes),
     }));
-}
-
-function describeCourseEnd(collection: Collection, minutes: number): string {
-  const day = forecastCourseEnd(collection, minutes);
-  if (day === undefined) return 'takes over a year';
-  const months = (day - collection.today) / DAYS_PER_MONTH;
-  return months >= 2
-    ? `takes about ${Math.round(months)}\u00A0months`
-    : `finish around ${formatDate(day, collection.today).replaceAll(' ', '\u00A0')}`;
 }
 
 /** Agrees with what Today says now, and with what it would say after this choice. */

@@ -12,6 +12,7 @@ import { Tile } from '#view/ui/drawing/tile.tsx';
 import { announce } from '#view/ui/layout/live-region.tsx';
 import { RowList } from '#view/features/page/collapsible-row.tsx';
 import { PageHeader } from '#view/features/page/page-header.tsx';
+import { useLateFragment } from '#view/features/page/use-late-fragment.ts';
 import { useProgress } from '#view/features/page/use-progress.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
@@ -20,7 +21,8 @@ import { NextActionFooter, getNextCourseAction } from '#view/features/day/next-a
 import { CourseRecord } from './course-record.tsx';
 import { listSectionsLeftToRead } from '#study/progress/course/unread-sections.ts';
 import { readProgress } from './read-progress.ts';
-import { COURSE_FINISHED_TITLE, describeSectionsRead } from './progress-text.ts';
+import { COURSE_FINISHED_TITLE, HISTORY_TITLE, describeSectionsRead } from './progress-text.ts';
+import { StudyHistory } from './study-history.tsx';
 
 interface CourseRecordData {
   readonly index: TrackIndex;
@@ -28,38 +30,42 @@ interface CourseRecordData {
   readonly drawings: Drawings;
 }
 
-const TITLE = 'Course record';
 /**
  * How many unread sections to suggest. Sections added since the learner finished are all suggested, even beyond this.
  */
 const DEFAULT_OFFER_COUNT = 3;
 
-/** The printable course record. It's also what the learner sees after passing the last check. */
+/** The learner's history, and the printable course record. */
 export const courseRecordScreen: Screen<CourseRecordData> = {
   load: async (_params, content) => {
     const [index, { track }, drawings] = await Promise.all([content.track(), content.front(), content.drawings()]);
     return { index, track, drawings };
   },
-  title: () => TITLE,
-  View: CourseRecordView,
+  title: () => HISTORY_TITLE,
+  View: ({ data }) => <CourseRecordView data={data} hasHistory />,
 };
 
-/** The same page with a different title, for the URL that opens after the last check is passed. */
-export const courseEndScreen: Screen<CourseRecordData> = { ...courseRecordScreen, title: () => 'Course complete' };
+/** The record without the history, which opens after the last check is passed. */
+export const courseEndScreen: Screen<CourseRecordData> = {
+  ...courseRecordScreen,
+  title: () => 'Course complete',
+  View: ({ data }) => <CourseRecordView data={data} hasHistory={false} />,
+};
 
-function CourseRecordView({ data }: { readonly data: CourseRecordData }) {
+function CourseRecordView({ data, hasHistory }: { readonly data: CourseRecordData; readonly hasHistory: boolean }) {
   const { value: state, error, retry } = useProgress(readProgress);
   const [name, setName] = useState('');
   const finishingPass = state && findCourseFinishingPass(state);
   const dayOverview = useTodayOverview();
+  useLateFragment(state !== undefined);
   return (
     <div class="page" data-columns>
       <div data-print="no">
-        <PageHeader title={TITLE} back={{ path: '/you/', name: 'Progress' }} />
+        <PageHeader title={hasHistory ? HISTORY_TITLE : 'Course record'} back={{ path: '/you/', name: 'Progress' }} />
       </div>
       <StorageNotice error={error} onRetry={retry} />
       {state && (
-        <CourseRecord {...data} state={state} name={name}>
+        <CourseRecord {...data} state={state} name={name} history={hasHistory && <StudyHistory state={state} />}>
           {finishingPass && <SectionOffers {...data} sections={state.sections} finishingPass={finishingPass} />}
           <section class="stack roomy" data-print="no">
             <h2>Print</h2>

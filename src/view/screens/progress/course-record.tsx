@@ -12,6 +12,7 @@ import { findCourseFinishingPass, isAttemptListed } from '#study/progress/course
 import { listActiveDays } from '#study/planner/recent-days.ts';
 import type { CheckRow, QuizResult } from '#study/progress/projections/rows.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
+import { useServices } from '#device/services/services.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { confidenceLabels } from '#view/features/item/confidence-labels.ts';
 import { CheckRing } from '#view/features/modules/check-ring.tsx';
@@ -20,10 +21,11 @@ import { CollapsibleRow, RowList } from '#view/features/page/collapsible-row.tsx
 import { formatFullDate } from '#view/features/formatting/format-date.ts';
 import { CaseResultsRow } from '#view/features/cases/case-results-row.tsx';
 import styles from './course-record.module.css';
-import { MasteryLegend, listPartKinds } from './mastery-legend.tsx';
-import { ModuleCards } from './module-cards.tsx';
+import { ConceptTable, listPartKinds } from './concept-table.tsx';
+import { ModuleResults } from './module-results.tsx';
 import type { ProgressScreenState } from './read-progress.ts';
 import {
+  ATTEMPTS_ID,
   describeCalibration,
   describeCourseProgress,
   COURSE_FINISHED_TITLE,
@@ -38,14 +40,16 @@ interface CourseRecordProps {
   readonly state: ProgressScreenState;
   /** The learner's name, which may be empty. */
   readonly name: string;
-  /** Extra content that's shown on screen but not printed. */
+  /** Shown below the summary, and not printed. */
+  readonly history?: ComponentChildren;
+  /** Shown below the results, and not printed. */
   readonly children?: ComponentChildren;
 }
 
 /**
  * The learner's course record, for screen and print. Once every check is passed, it also serves as the course's ending.
  */
-export function CourseRecord({ index, track, state, name, children }: CourseRecordProps) {
+export function CourseRecord({ index, track, state, name, history, children }: CourseRecordProps) {
   const { modules, keyConcepts } = index;
   const { sections, today, isCoursePassed } = state;
   const [title, summary] = isCoursePassed
@@ -84,11 +88,19 @@ export function CourseRecord({ index, track, state, name, children }: CourseReco
           </a>
         )}
       </div>
-      <div class={`stack loose ${styles.whole}`}>
-        <MasteryLegend kinds={listPartKinds(state.masteries)} isOpen />
-        <ModuleCards index={index} standing={state} progress={state} />
-        {!state.collection && <p class="quiet">{CARDS_MISSING_NOTE}</p>}
+      {history}
+      <div class="stack loose">
+        <ModuleResults modules={modules} standing={state} />
         <AttemptHistory state={state} modules={modules} examResult={examResult} />
+      </div>
+      <div class="stack loose">
+        <ConceptTable
+          index={index}
+          kinds={listPartKinds(state.masteries)}
+          masteries={state.masteries}
+          standing={state}
+        />
+        {!state.collection && <p class="quiet">{CARDS_MISSING_NOTE}</p>}
       </div>
       {children}
       {isCoursePassed && <CourseEnding track={track} />}
@@ -112,6 +124,7 @@ function AttemptHistory({
   readonly modules: readonly ModuleSummary[];
   readonly examResult: QuizResult | undefined;
 }) {
+  const { navigation } = useServices();
   const attempts = state.checks.filter(isAttemptListed).reverse().flatMap(listFinishes);
   const printedAttempts = selectPrintedAttempts(attempts, modules);
   const usedConfidences = state.calibration.filter(({ of }) => of > 0);
@@ -127,8 +140,12 @@ function AttemptHistory({
       )}
       <CaseResultsRow collection={state.collection} />
       {attempts.length > 0 && (
-        <CollapsibleRow title="Checks" end={formatCount(attempts.length, 'attempt')}>
-          <div class={`lines ${styles.attempts}`}>
+        <CollapsibleRow
+          title="Checks"
+          isOpen={navigation.currentUrl().fragment === ATTEMPTS_ID}
+          end={formatCount(attempts.length, 'attempt')}
+        >
+          <div id={ATTEMPTS_ID} tabIndex={-1} class={`lines ${styles.attempts}`}>
             {attempts.map((check) => (
               <div key={check.attempt} data-print={printedAttempts.includes(check) ? undefined : 'no'}>
                 <LinkRow href={href(`/check/${check.module}/${check.result ? `#${check.attempt}` : ''}`)}>
@@ -185,7 +202,7 @@ function formatAttemptResult({ result, answers, items }: CheckRow, isOpen: boole
   if (result === null) return `${isOpen ? 'open' : 'left'}, ${answers.length} of ${items.length} answered`;
   const score = `${result.right} of ${result.of}`;
   if (result.passed) return `${score}, passed`;
-  return `${score}, not passed yet${result.right >= MIN_CORRECT_TO_PASS ? ': one objective had no correct answer' : ''}`;
+  return `${score}, ${result.right >= MIN_CORRECT_TO_PASS ? 'but one objective had no correct answer' : 'below the pass mark'}`;
 }
 
 function CourseEnding({ track: { quote, leadsTo } }: { readonly track: Track }) {

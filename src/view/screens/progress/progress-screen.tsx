@@ -1,39 +1,32 @@
-import type { ComponentChildren } from 'preact';
+import type { VNode } from 'preact';
+import { formatCount } from '#base/plural.ts';
 import type { TrackIndex } from '#content/compiled.ts';
 import type { Track } from '#content/track.ts';
+import { listActiveDays } from '#study/planner/recent-days.ts';
+import { emptyStanding } from '#study/progress/course/standing.ts';
 import { nullIfUnavailable } from '#device/services/content/null-if-unavailable.ts';
 import { href } from '#device/services/browser/navigation-service.ts';
-import { ProgressBar } from '#view/ui/charts/progress-bar.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
-import { useNotes } from '#view/features/notes/use-notes.ts';
+import { classNames } from '#view/ui/styles/class-names.ts';
 import { RowList } from '#view/features/page/collapsible-row.tsx';
+import { PageHeader } from '#view/features/page/page-header.tsx';
 import { useProgress } from '#view/features/page/use-progress.ts';
 import type { Screen } from '#view/features/page/screen.ts';
-import { ProgressTabPage } from '#view/features/page/progress-tab-page.tsx';
 import { PrintOnly } from '#view/features/print/print-only.tsx';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import { PaceNotice } from '#view/features/day/pace-notice.tsx';
 import { WeakestIdeas } from '#view/features/weak-ideas/weakest-ideas.tsx';
-import { emptyStanding } from '#study/progress/course/standing.ts';
-import { type MasteryPart, countConcepts } from '#study/progress/mastery/mastery.ts';
-import { CaseResultsRow } from '#view/features/cases/case-results-row.tsx';
-import { CourseRing } from './course-ring.tsx';
-import { ExamCard } from './exam-card.tsx';
-import { describeProgress } from './headline.ts';
-import { MasteryLegend, listPartKinds } from './mastery-legend.tsx';
-import { ModuleCards } from './module-cards.tsx';
+import { CheckScores } from './check-scores.tsx';
+import { ConceptTable, type PartKind, listPartKinds } from './concept-table.tsx';
+import { Headline } from './headline.tsx';
+import { MasteryRules } from './mastery-rules.tsx';
+import { PaceLine } from './pace-line.tsx';
+import { CARDS_MISSING_NOTE, HISTORY_TITLE } from './progress-text.ts';
+import { isStudyingOwnCardsOnly, readProgress, type ProgressScreenState } from './read-progress.ts';
+import { RememberedCourseCards, RememberedOwnCards } from './remembered-cards.tsx';
 import { RetiredCardsRow } from './retired-cards-row.tsx';
 import { ReviewsCard } from './reviews-card.tsx';
-import { StudyCalendar } from './study-calendar.tsx';
-import { readProgress, type ProgressScreenState } from './read-progress.ts';
 import styles from './progress-screen.module.css';
-import {
-  CARDS_MISSING_NOTE,
-  type ProgressHeadline,
-  countStartedOwnCards,
-  describeOwnCardProgress,
-} from './progress-text.ts';
 
 const loadConflictList = async () => (await import('#view/features/writing/conflict-list.tsx')).ConflictList;
 const loadCourseRecord = async () => (await import('./course-record.tsx')).CourseRecord;
@@ -41,8 +34,8 @@ const loadCourseRecord = async () => (await import('./course-record.tsx')).Cours
 interface ProgressData {
   readonly index: TrackIndex;
   readonly track: Track;
-  /** The parts to explain until the cards have loaded, and each concept's own parts are known. */
-  readonly partKinds: readonly MasteryPart['kind'][];
+  /** The table's columns until the cards have loaded, and each concept's own parts are known. */
+  readonly partKinds: readonly PartKind[];
 }
 
 export const progressScreen: Screen<ProgressData> = {
@@ -52,7 +45,7 @@ export const progressScreen: Screen<ProgressData> = {
       content.front(),
       content.puzzles().catch(nullIfUnavailable),
     ]);
-    const partKinds: MasteryPart['kind'][] = index.keyConcepts.length > 0 ? ['lesson', 'cards'] : [];
+    const partKinds: PartKind[] = index.keyConcepts.length > 0 ? ['lesson', 'cards'] : [];
     if (index.keyConcepts.some(({ hasQuiz }) => hasQuiz)) partKinds.push('quiz');
     if (partKinds.length > 0 && puzzleIndex?.puzzles.length) partKinds.push('puzzle');
     return { index, track, partKinds };
@@ -61,119 +54,83 @@ export const progressScreen: Screen<ProgressData> = {
   View: ProgressView,
 };
 
-/** The Progress tab. The prerendered page shows the modules as not started, and contains no personal data. */
-function ProgressView({ data }: { readonly data: ProgressData }) {
+/** The Progress tab. The prerendered page shows the course as not started, and contains no personal data. */
+function ProgressView({ data }: { readonly data: ProgressData }): VNode {
   const { value: state, error, retry } = useProgress(readProgress);
-  const { notes } = useNotes();
   return (
     <>
-      <ProgressTabPage title="Progress" notice={<StorageNotice error={error} onRetry={retry} />}>
-        {state ? (
-          <ProgressOverview {...data} state={state} noteCount={notes?.length ?? 0} />
-        ) : (
-          <div class={`${styles.progress} ${styles.loading}`}>
-            <CourseProgress {...data} />
-          </div>
-        )}
-      </ProgressTabPage>
+      <div class="page" data-columns>
+        <PageHeader title="Progress" />
+        <StorageNotice error={error} onRetry={retry} />
+        {state && <Deferred load={loadConflictList} props={{}} />}
+        <div class={classNames(styles.columns, !state && styles.loading)}>
+          {state?.collection && isStudyingOwnCardsOnly(state) ? (
+            <>
+              <div>
+                <RememberedOwnCards collection={state.collection} />
+              </div>
+              <div>
+                <ReviewsCard collection={state.collection} />
+                <MoreRows state={state} kinds={[]} />
+              </div>
+            </>
+          ) : (
+            <CourseProgress {...data} state={state} />
+          )}
+        </div>
+      </div>
       {state && <PrintOnly load={loadCourseRecord} props={{ ...data, state, name: '' }} />}
     </>
   );
 }
 
-/**
- * The tab's content. If the learner has their own cards but hasn't started the course, it shows progress on those cards
- * instead of on the course.
- */
-function ProgressOverview({
+/** Until `state` has loaded, it shows what a new learner sees, so that the layout doesn't shift for them. */
+function CourseProgress({
+  index,
+  partKinds,
   state,
-  noteCount,
-  ...data
-}: ProgressData & { readonly state: ProgressScreenState; readonly noteCount: number }) {
-  const { index } = data;
-  const { collection, sections, checks, masteries, isCoursePassed, today } = state;
-  const hasStartedCourse =
-    sections.length + checks.length > 0 || masteries.some(({ status }) => status !== 'notStarted');
-  const ownCardsCollection =
-    !hasStartedCourse && collection !== null && collection.ownCardIds.length > 0 ? collection : null;
-  return (
-    <div class={styles.progress}>
-      {ownCardsCollection ? (
-        <div class={`stack loose ${styles.own}`} data-hue={index.modules[0]?.hue}>
-          <Headline headline={describeOwnCardProgress(ownCardsCollection)} />
-          <ProgressBar value={countStartedOwnCards(ownCardsCollection) / ownCardsCollection.ownCardIds.length} />
-        </div>
-      ) : (
-        <CourseProgress {...data} state={state} />
-      )}
-      <Deferred load={loadConflictList} props={{}} />
-      <div class={styles.tiles}>
-        {!ownCardsCollection && <ExamCard index={index} state={state} />}
-        <StudyCalendar days={state.days} today={today} />
-        {collection && <ReviewsCard collection={collection} />}
-      </div>
-      <RowList>
-        {!ownCardsCollection && <CaseResultsRow collection={collection} />}
-        <LinkRow href={href('/you/record/')} end={isCoursePassed ? 'finished' : undefined}>
-          Course record
-        </LinkRow>
-        {noteCount > 0 && (
-          <LinkRow href={href('/you/notes/')} end={noteCount}>
-            Your notes and bookmarks
-          </LinkRow>
-        )}
-        {collection && <RetiredCardsRow collection={collection} />}
-      </RowList>
-    </div>
-  );
-}
-
-/**
- * The weakest ideas, headline, legend and module cards. Until `state` has loaded, it shows what a new learner sees, so
- * that the layout doesn't shift for them.
- */
-function CourseProgress({ index, partKinds, state }: ProgressData & { readonly state?: ProgressScreenState }) {
-  const standing = state ?? emptyStanding;
+}: ProgressData & { readonly state: ProgressScreenState | undefined }): VNode {
   const masteries = state?.masteries ?? [];
+  const collection = state?.collection;
+  const kinds = state ? listPartKinds(masteries) : partKinds;
   return (
     <>
-      <div class={styles.top}>
-        {state?.collection && <WeakestIdeas collection={state.collection} heading="h2" isPrimary={!state.isDayOff} />}
-        <Headline headline={describeProgress(index, standing, masteries)}>
-          <CourseRing index={index} standing={standing} masteries={masteries} />
-        </Headline>
+      <div>
+        <div class={styles.summary}>
+          <Headline
+            index={index}
+            standing={state ?? emptyStanding}
+            masteries={collection === null ? null : masteries}
+          />
+          {collection === null ? <p class="quiet">{CARDS_MISSING_NOTE}</p> : <PaceLine collection={collection} />}
+        </div>
+        {collection && <RememberedCourseCards collection={collection} />}
+        {collection && <WeakestIdeas collection={collection} heading="h2" isPrimary={!state.isDayOff} />}
+        <CheckScores index={index} state={state} />
       </div>
-      {state?.collection && <PaceNotice collection={state.collection} />}
-      {state?.collection === null ? (
-        <p class="quiet">{CARDS_MISSING_NOTE}</p>
-      ) : (
-        <MasteryLegend
-          kinds={state ? listPartKinds(masteries) : partKinds}
-          isOpen={countConcepts(masteries, 'notStarted') === masteries.length}
-        />
-      )}
-      <section>
-        <h2 class="hidden-text">Modules and concepts</h2>
-        <ModuleCards index={index} standing={standing} progress={state} isCompact />
-      </section>
+      <div>
+        <ConceptTable index={index} kinds={kinds} masteries={masteries} standing={state ?? emptyStanding} />
+        {state && <MoreRows state={state} kinds={kinds} />}
+      </div>
     </>
   );
 }
 
-function Headline({
-  headline: [title, subtitle],
-  children,
+function MoreRows({
+  state: { collection, days, today },
+  kinds,
 }: {
-  readonly headline: ProgressHeadline;
-  readonly children?: ComponentChildren;
-}) {
+  readonly state: ProgressScreenState;
+  readonly kinds: readonly PartKind[];
+}): VNode {
+  const dayCount = listActiveDays(days, today).length;
   return (
-    <div class={styles.lead}>
-      {children}
-      <div>
-        <h2>{title}</h2>
-        {subtitle && <p class="quiet">{subtitle}</p>}
-      </div>
-    </div>
+    <RowList>
+      <LinkRow href={href('/you/record/')} end={dayCount > 0 ? formatCount(dayCount, 'day') : undefined}>
+        {HISTORY_TITLE}
+      </LinkRow>
+      {kinds.length > 0 && <MasteryRules kinds={kinds} />}
+      {collection && <RetiredCardsRow collection={collection} />}
+    </RowList>
   );
 }

@@ -3,17 +3,19 @@ import type { Calibration } from '#study/assessment/calibration.ts';
 import { formatCount } from '#base/plural.ts';
 import { formatList } from '#base/format-list.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
-import type { Collection } from '#study/planner/collection.ts';
 import { computeModuleState } from '#study/progress/course/module-state.ts';
 import type { SectionRow } from '#study/progress/projections/rows.ts';
 import type { Standing } from '#study/progress/course/standing.ts';
 
 /** A title and a subtitle, which may be empty. */
-export type ProgressHeadline = readonly [string, string];
+type RecordHeadline = readonly [string, string];
 
+export const HISTORY_TITLE = 'History and course record';
+/** The URL fragment that opens the course record's list of attempts. */
+export const ATTEMPTS_ID = 'attempts';
 export const COURSE_FINISHED_TITLE = 'You’ve finished the course';
 
-export function describeCourseProgress(modules: readonly ModuleSummary[], standing: Standing): ProgressHeadline {
+export function describeCourseProgress(modules: readonly ModuleSummary[], standing: Standing): RecordHeadline {
   const states = modules.map((module) => computeModuleState(module, standing));
   const sectionTotal = formatCount(modules.flatMap((module) => module.sections).length, 'section');
   const doneCount = states.reduce((sum, state) => sum + state.done, 0);
@@ -24,7 +26,7 @@ export function describeCourseProgress(modules: readonly ModuleSummary[], standi
     checksLeft > 0 && formatCount(checksLeft, 'check'),
   ].filter((part) => part !== false);
   return [
-    doneCount === 0 ? `The course has ${sectionTotal}.` : `You’ve completed ${doneCount} of ${sectionTotal}.`,
+    doneCount === 0 ? `The course has ${sectionTotal}.` : `You’ve done ${doneCount} of ${sectionTotal}.`,
     remainingParts.length === 0
       ? ''
       : `${formatList(remainingParts)} ${minutesLeft + checksLeft === 1 ? 'remains' : 'remain'}.`,
@@ -32,19 +34,6 @@ export function describeCourseProgress(modules: readonly ModuleSummary[], standi
 }
 
 export const CARDS_MISSING_NOTE = 'The course’s cards haven’t been downloaded yet. Go online to download them.';
-
-export function describeOwnCardProgress(collection: Collection): ProgressHeadline {
-  const startedCount = countStartedOwnCards(collection);
-  const cardTotal = formatCount(collection.ownCardIds.length, 'card');
-  return [
-    startedCount === 0 ? `You have ${cardTotal} of your own.` : `You’ve started ${startedCount} of your ${cardTotal}.`,
-    'Each review helps you remember longer.',
-  ];
-}
-
-/** A card that was imported with its schedule also counts as started. */
-export const countStartedOwnCards = ({ ownCardIds, rows, studyRows: { ownDeck } }: Collection): number =>
-  ownCardIds.filter((card) => (rows.has(card) ? rows.get(card)?.memory : ownDeck?.imported?.dueDays.has(card))).length;
 
 /** Says how much was read by a learner who has passed the course. It only counts core sections that weren't skipped. */
 export function describeSectionsRead(modules: readonly ModuleSummary[], rows: readonly SectionRow[]): string {

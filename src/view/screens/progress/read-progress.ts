@@ -49,3 +49,10 @@ export async function readProgress(services: Services): Promise<Result<ProgressS
     calibration: computeCalibration(calibrationResult.value?.counts ?? emptyCalibrationCounts),
   });
 }
+
+/** Whether the learner has their own cards, and hasn't started the course. */
+export function isStudyingOwnCardsOnly({ collection, sections, checks, masteries }: ProgressScreenState): boolean {
+  const hasStartedCourse =
+    sections.length + checks.length > 0 || masteries.some(({ status }) => status !== 'notStarted');
+  return !hasStartedCourse && collection !== null && collection.ownCardIds.length > 0;
+}

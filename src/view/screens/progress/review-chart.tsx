@@ -31,14 +31,14 @@ export function ReviewChart({ days, today, isWholeHistory }: ReviewChartProps): 
   return (
     <div class={`stack tight ${chartStyles.chart}`}>
       <p class="quiet">
-        You recalled <span class="unbroken">{percent} %</span>{' '}
+        You remembered <span class="unbroken">{percent} %</span>{' '}
         {isWholeHistory ? 'of the cards you were asked' : `in the last ${days.length} days`}.
       </p>
       <Bars days={days} today={today} />
       <p class={`quiet ${styles.legend}`}>
         <span>
           <i class={styles.recalled} />
-          {recalled} recalled{' '}
+          {recalled} remembered{' '}
         </span>
         <span>
           <i class={styles.missed} />
@@ -51,7 +51,7 @@ export function ReviewChart({ days, today, isWholeHistory }: ReviewChartProps): 
           .map((entry) => (
             <li
               key={entry.day}
-            >{`${formatWeekdayAndDate(entry.day)}: ${entry.recalled} recalled, ${entry.missed} missed`}</li>
+            >{`${formatWeekdayAndDate(entry.day)}: ${entry.recalled} remembered, ${entry.missed} missed`}</li>
           ))}
       </ul>
     </div>

@@ -6,6 +6,7 @@ import { listActiveDays } from '#study/planner/recent-days.ts';
 import { findUpcomingReview } from '#study/planner/return-days.ts';
 import { buildReviewHistory } from '#study/progress/memory/review-history.ts';
 import { describeUpcomingReview } from '#view/features/day/upcoming-review-text.ts';
+import { Panel } from './panel.tsx';
 import { ReviewChart } from './review-chart.tsx';
 
 /** Shows how recent reviews went, and when the next one is. */
@@ -19,10 +20,9 @@ export function ReviewsCard({ collection }: { readonly collection: Collection })
   const hasAnswers = days.some(({ recalled, missed }) => recalled + missed > 0);
   if (!nextReview && !hasAnswers) return null;
   return (
-    <section class="stack tight">
-      <h2>Your reviews</h2>
+    <Panel title="Your reviews">
       {hasAnswers && <ReviewChart days={days} today={today} isWholeHistory={firstDay >= (history[0]?.day ?? today)} />}
       {nextReview && <p class="quiet">{describeUpcomingReview(collection, nextReview)}</p>}
-    </section>
+    </Panel>
   );
 }

@@ -7,6 +7,7 @@ import type { DayRow } from '#study/progress/projections/rows.ts';
 import { DAYS_PER_WEEK } from '#study/planner/rhythm.ts';
 import { toLocalDate, type StudyDay } from '#study/scheduling/study-day.ts';
 import { formatRelativeDate, formatMonth, formatWeekday } from '#view/features/formatting/format-date.ts';
+import { Panel } from './panel.tsx';
 import styles from './study-calendar.module.css';
 
 const MAX_WEEKS = 5;
@@ -37,14 +38,11 @@ export function StudyCalendar({
   const isNewMonth = (monday: StudyDay): boolean =>
     monday === startDay || formatWeekMonth(monday) !== formatWeekMonth(monday - DAYS_PER_WEEK);
   return (
-    <section class={styles.calendar}>
-      <div>
-        <h2>{formatCount(studiedDays.size, 'day')} of study in total</h2>
-        <p class="quiet">
-          {firstStudiedDay === today ? 'You started today' : `Since ${formatRelativeDate(firstStudiedDay, today)}`}
-          {firstStudiedDay < startDay && ` · last ${MAX_WEEKS} weeks shown`}
-        </p>
-      </div>
+    <Panel title={`${formatCount(studiedDays.size, 'day')} of study in total`}>
+      <p class="quiet">
+        {firstStudiedDay === today ? 'You started today' : `Since ${formatRelativeDate(firstStudiedDay, today)}`}
+        {firstStudiedDay < startDay && ` · last ${MAX_WEEKS} weeks shown`}
+      </p>
       <div
         class={styles.days}
         role="img"
@@ -63,7 +61,7 @@ export function StudyCalendar({
           </Fragment>
         ))}
       </div>
-    </section>
+    </Panel>
   );
 }
 

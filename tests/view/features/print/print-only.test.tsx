@@ -112,13 +112,15 @@ test('printing the Progress screen gives the course record, with the date, secti
     { kind: 'checkFinished', ...attempt, right: 9, of: 10, passed: true },
   );
   await renderScreen(progressScreen, {}, services);
-  await screen.findByRole('link', { name: /^Course record/ });
+  await screen.findByRole('link', { name: /^History and course record/ });
   await printScreen();
   expect(withinPrintView().getByText('22 November 2026')).toBeTruthy();
   expect(withinPrintView().getByRole('list', { name: 'Modules' }).textContent).toContain('Crossing 1 of 1');
   expect(withinPrintView().getByText('9 of 10, passed · 22 November 2026')).toBeTruthy();
-  expect(withinPrintView().getByRole('list', { name: /^Key concepts/ }).textContent).toBe(
-    'Crossing Cards and quiz left ',
-  );
+  expect(
+    withinPrintView()
+      .getByRole('row', { name: /^Crossing/ })
+      .querySelectorAll('[data-done]'),
+  ).toHaveLength(1);
   expect(withinPrintView().getByText(/^This record is self-assessed/)).toBeTruthy();
 });

@@ -28,30 +28,26 @@ beforeEach(async () => {
 async function renderProgress(): Promise<void> {
   cleanup();
   await renderScreen(progressScreen, {}, services);
-  await screen.findByRole('link', { name: /^Course record/ });
+  await screen.findByRole('link', { name: /^History and course record/ });
 }
-const getRow = (conceptId: string) => document.querySelector(`a[href="/concepts/${conceptId}/"]`)!;
 
-test('a failed quiz has its score, and three open parts are only counted, except for screen readers', async () => {
+test('each mark in the table says how far its part has got', async () => {
   await appendTestEvents(services, ...buildFinishedQuiz('quiz-latency', 3));
   await renderProgress();
-  const getLines = (conceptId: string) =>
-    [...getRow(conceptId).querySelectorAll('small')].map((line) => line.textContent);
-  expect([getLines('latency'), getLines('raft')]).toEqual([['Quiz: 3 of 5 today '], ['3 parts left ']]);
-  expect(getRow('raft').textContent).toContain('Cards, quiz and puzzle left');
+  const row = document.querySelector('a[href="/concepts/latency/"]')!.closest('tr')!;
+  expect(within(row).getAllByRole('img')).toHaveLength(4);
+  within(row).getByRole('img', { name: /3 of 5/ });
 });
 
 test.each([
-  ['not taken', 0, [], 'Not taken yet.'],
-  ['unfinished', 0, buildOpenQuiz('exam', 3, 20), '3 of 20 answered.'],
-  ['finished', 0, buildFinishedQuiz('exam', 14, 20), 'You got 14 of 20 on 22 November.'],
-  ['finished too early', 1, buildFinishedQuiz('exam', 14, 20), 'You got 14 of 20 in an early try on 21 November.'],
-])('the exam’s tile says when it’s %s', async (_status, daysAgo, events, note) => {
+  ['not taken', 0, [], 'Not taken'],
+  ['unfinished', 0, buildOpenQuiz('exam', 3, 20), 'In progress'],
+  ['finished', 0, buildFinishedQuiz('exam', 14, 20), '14 of 20 22 November'],
+  ['finished too early', 1, buildFinishedQuiz('exam', 14, 20), '14 of 20 early try'],
+])('the exam’s row says when it’s %s', async (_status, daysAgo, events, note) => {
   services.advanceTime({ days: -daysAgo });
   if (events.length > 0) await appendTestEvents(services, ...events);
   services.advanceTime({ days: daysAgo });
   await renderProgress();
-  const tile = within(screen.getByRole('heading', { name: 'Final exam' }).closest('section')!);
-  tile.getByText(note);
-  expect(tile.getByRole('link').getAttribute('href')).toBe('/exam/');
+  expect(document.querySelector('a[href="/exam/"]')?.textContent).toBe(`Final exam ${note}`);
 });

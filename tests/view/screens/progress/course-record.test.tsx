@@ -4,7 +4,7 @@ import { routes } from '#app/routes.ts';
 import type { ModuleSummary, SectionSummary } from '#content/compiled.ts';
 import type { EventBody } from '#study/progress/log/event.ts';
 import type { CheckRow, SectionRow } from '#study/progress/projections/rows.ts';
-import { courseRecordScreen } from '#view/screens/progress/course-record-screen.tsx';
+import { courseEndScreen, courseRecordScreen } from '#view/screens/progress/course-record-screen.tsx';
 import { describeSectionsRead } from '#view/screens/progress/progress-text.ts';
 import { listSectionsLeftToRead } from '#study/progress/course/unread-sections.ts';
 import { addDeeperSection, lintFixtureAfter, fixturePaths, type CourseFixture } from '#tests/authoring/fixture.ts';
@@ -40,7 +40,9 @@ test('a learner who passed without reading isn’t credited with reading or reme
   await renderRecordAfter([passEvent]);
   expect(await findLinkPathsUnder('You’ve finished the course')).toEqual(['/check/9.1/#one']);
   expect(screen.getByText(/passed every check.*sections are optional/)).toBeTruthy();
-  expect(screen.getByRole('link', { name: 'Crossing Cards and quiz left' })).toBeTruthy();
+  expect([...document.querySelectorAll('[data-done]')].map((cell) => cell.getAttribute('data-part'))).toEqual([
+    'lesson',
+  ]);
   expect(await findLinkPathsUnder('New to you')).toEqual(['/learn/9.1/in-the-fog/', '/learn/9.1/two-harbours/']);
   expect(screen.getByText('Ships are safe in harbour.')).toBeTruthy();
   expect(screen.getByRole('heading', { name: 'sailing' })).toBeTruthy();
@@ -56,7 +58,7 @@ test('concepts show their current status, and a learner who has read everything 
     services.advanceTime({ days });
     for (const { id } of (await services.content.deck()).cards) await appendGrade(services, id, 'easy');
   }
-  await screen.findByRole('link', { name: 'Crossing Mastered' });
+  await screen.findByRole('row', { name: 'Crossing Mastered' });
 });
 
 // The check is passed on 22 November 2026, the fake clock's first day.
@@ -77,7 +79,9 @@ test('until the last check is passed, the page lists each attempt with a link to
     { kind: 'checkStarted', attempt: 'one', module: '9.1', items: [] },
     { ...passEvent, right: 5, passed: false },
   ]);
-  const attemptLink = await screen.findByRole('link', { name: 'Crossing 5 of 10, not passed yet · 22 November 2026' });
+  const attemptLink = await screen.findByRole('link', {
+    name: 'Crossing 5 of 10, below the pass mark · 22 November 2026',
+  });
   expect(attemptLink.getAttribute('href')).toBe('/check/9.1/#one');
   expect(screen.getByRole('button', { name: 'Print or save as PDF' })).toBeTruthy();
   expect(screen.queryByText('You’ve finished the course')).toBeNull();
@@ -101,8 +105,17 @@ test('a finished course keeps its date and its days of study, even in another ti
   expect(await screen.findByText('22 November 2026, after 2 days of study since 19 November 2026')).toBeTruthy();
 });
 
-test.each(['/you/record/', '/you/finished/'])('the released URL %s opens the record', async (url) => {
-  expect((await routes.find(({ path }) => path === url)?.open())?.View).toBe(courseRecordScreen.View);
+test.each([
+  ['/you/record/', courseRecordScreen],
+  ['/you/finished/', courseEndScreen],
+])('the released URL %s opens the record', async (url, { View }) => {
+  expect((await routes.find(({ path }) => path === url)?.open())?.View).toBe(View);
+});
+
+test('the link to all attempts opens their list', async () => {
+  history.replaceState(null, '', '/you/record/#attempts');
+  await renderRecordAfter([{ kind: 'checkStarted', attempt: 'one', module: '9.1', items: [] }, passEvent]);
+  await waitFor(() => expect(document.activeElement?.closest('details')?.open).toBe(true));
 });
 
 test('the section on the first-visit question’s topic must exist, and is marked as familiar', async () => {

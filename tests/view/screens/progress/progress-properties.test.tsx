@@ -8,6 +8,7 @@ import { learnScreen } from '#view/screens/learn/learn-screen.tsx';
 import { CoursePath } from '#view/screens/today/course-path.tsx';
 import { readToday } from '#device/services/study/read-day.ts';
 import { readProgress } from '#view/screens/progress/read-progress.ts';
+import { courseRecordScreen } from '#view/screens/progress/course-record-screen.tsx';
 import { progressScreen } from '#view/screens/progress/progress-screen.tsx';
 import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
@@ -101,15 +102,15 @@ test('Progress, Today and Learn agree on what’s done, what remains and what co
   const doneText = `2 of ${secondModule!.sections.length}`;
 
   await renderScreen(progressScreen, {}, services);
-  await screen.findByText(`You’ve completed ${firstModule!.sections.length + 2} of ${sectionRefs.length} sections.`);
-  const [passedLink, startedLink] = within(screen.getByRole('list', { name: 'Modules' })).getAllByRole('link', {
-    name: /sections/,
+  await screen.findByRole('heading', {
+    name: `${firstModule!.sections.length + 2} of ${sectionRefs.length} sections done`,
   });
-  expect(passedLink?.textContent).toContain(
-    `Check passed: 9 of 10 ${firstModule!.sections.length - 1} covered by the check`,
-  );
-  expect(startedLink?.textContent).toMatch(new RegExp(`${doneText} sections Check not taken yet 1 skipped $`));
-  expect(startedLink?.getAttribute('href')).toBe(`/learn/${secondModule!.id}/${nextSection!.section}/`);
+  cleanup();
+
+  await renderScreen(courseRecordScreen, {}, services);
+  const [passedLink, startedLink] = within(await screen.findByRole('list', { name: 'Modules' })).getAllByRole('link');
+  expect(passedLink?.textContent).toContain(`${firstModule!.sections.length - 1} covered by the check 9 of 10 passed`);
+  expect(startedLink?.textContent).toContain(`${doneText} sections done · 1 skipped Not taken`);
   cleanup();
 
   await renderScreen(learnScreen, {}, services);
@@ -146,6 +147,6 @@ test.each([
   const count = await readCount(todayScreen, /Review (?:up to )?(\d+)\scards/);
   expect(count).toBeGreaterThan(0);
   expect(await readCount(practiseScreen, /(\d+) today/)).toBe(count);
-  expect(await readCount(progressScreen, /today, with (?:up to )?(\d+)\scards/)).toBe(count);
+  expect(await readCount(courseRecordScreen, /today, with (?:up to )?(\d+)\scards/)).toBe(count);
   expect(await readCount(cardsScreen, /Cram\s*(\d+)\scards/, '?show=due')).toBe(count);
 });

@@ -64,9 +64,10 @@ test('every screen agrees on each concept’s status, and none offers a quiz tha
       expect(listDoneParts(element)).toEqual(parts.filter(({ isDone }) => isDone).map(({ kind }) => kind));
     const expectRows = () => {
       for (const mastery of concepts) {
-        const row = document.querySelector(`a[data-status][href="/concepts/${mastery.concept.id}/"]`);
+        const row = document.querySelector(`a[href="/concepts/${mastery.concept.id}/"]`)?.closest('tr') ?? null;
         expect(row?.getAttribute('data-status')).toBe(mastery.status);
-        expectParts(row, mastery);
+        expect(row?.textContent.includes('Needs a refresh')).toBe(mastery.needsRefresh);
+        if (mastery.status !== 'mastered') expectParts(row, mastery);
       }
     };
     const expectTiles = (getPathEnd: (conceptId: string) => string) => () => {

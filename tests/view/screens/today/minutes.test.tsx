@@ -54,10 +54,13 @@ test('more minutes finish the course earlier, and saving a choice leads to Today
 
 test('every screen names the same minutes for a deadline, and Use puts the learner on track', async () => {
   await setDeadline(13);
-  await showScreen(progressScreen);
+  await showScreen(todayScreen);
   const { textContent: noticeText } = await findNotice();
   const minutes = Number(/^This date needs about (\d+) minutes a day\. 14 study days/.exec(noticeText)?.[1]);
   expect(minutes).toBeGreaterThan(20);
+  await showScreen(progressScreen);
+  const paceLine = await screen.findByRole('link', { name: `5 December needs about ${minutes} minutes a day` });
+  expect(paceLine.getAttribute('href')).toBe('/minutes/');
   await showScreen(minutesScreen);
   const [firstEnough] = await screen.findAllByRole('radio', { name: /Meets your deadline$/ });
   expect(firstEnough!.getAttribute('value')).toBe(String(minutes));
@@ -66,7 +69,6 @@ test('every screen names the same minutes for a deadline, and Use puts the learn
   await screen.findByText(new RegExp(`^14 study days .* about ${minutes} minutes a day`));
   await showScreen(todayScreen);
   const notice = await findNotice();
-  expect(notice.textContent).toBe(noticeText);
   expect(within(notice).getByRole('link', { name: 'Move the date' }).getAttribute('href')).toBe(
     '/you/settings/#deadline',
   );
@@ -74,6 +76,15 @@ test('every screen names the same minutes for a deadline, and Use puts the learn
   await within(notice).findByText(/^You’re on track/);
   expect(within(notice).queryByRole('button')).toBeNull();
   expect(await readMinutes()).toBe(minutes);
+  await showScreen(progressScreen);
+  await screen.findByRole('link', { name: 'You’re on track for 5 December' });
+});
+
+test('without a deadline, Progress and the minutes page name the same last day', async () => {
+  await showScreen(progressScreen);
+  const { textContent } = await screen.findByRole('link', { name: /^20 min a day: finish around/ });
+  await showScreen(minutesScreen);
+  await screen.findByRole('radio', { name: textContent.replace('min a day', 'minutes'), checked: true });
 });
 
 test('Keep stops the question until the date changes, but Today still says that the learner is behind', async () => {
@@ -106,7 +117,7 @@ test('on a day off, neither Today nor Progress has a primary button', async () =
     services.advanceTime({ days });
     for (const page of [todayScreen, progressScreen] as readonly Screen<unknown>[]) {
       await showScreen(page);
-      expect((await findNotice()).textContent).toContain('8 study days');
+      await screen.findByText(page === todayScreen ? /8 study days/ : 'Weak spot');
       expect(screen.queryByText(/^Sunday is a day off/) !== null).toBe(days === 0 && page === todayScreen);
       expect(queryPrimaryButton() === null).toBe(days === 0);
     }

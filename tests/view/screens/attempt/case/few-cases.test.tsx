@@ -11,7 +11,6 @@ import { caseScreen } from '#view/screens/attempt/case/case-screen.tsx';
 import { examScreen } from '#view/screens/attempt/quiz/exam-screen.tsx';
 import { practiseScreen } from '#view/screens/practise/practise-screen.tsx';
 import { courseRecordScreen } from '#view/screens/progress/course-record-screen.tsx';
-import { progressScreen } from '#view/screens/progress/progress-screen.tsx';
 import { createDailyLearner, type DailyLearner } from '#tests/support/daily-learner.ts';
 import { fakeServices, renderScreen } from '#tests/support/fake-services.tsx';
 import { getPinnedCourse } from '#tests/support/pinned-course.ts';
@@ -44,7 +43,6 @@ async function takeExam(learner: DailyLearner) {
 async function listMentions(learner: DailyLearner): Promise<readonly boolean[]> {
   const mentions = [];
   for (const [page, loadedText] of [
-    [progressScreen, /^finished$/],
     [courseRecordScreen, /^3 attempts$/],
     [examScreen, /^There are two questions/],
     [practiseScreen, /checks passed$/],
