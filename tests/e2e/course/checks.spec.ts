@@ -98,7 +98,7 @@ test('an expert tests out of two modules, skips a section, takes a note, finishe
   await expect(page.getByText(/^You passed this module with 10 of 10/)).toBeVisible();
   await tap(page, 'See what’s next');
   await expect(page.getByRole('link', { name: 'Start section' })).toHaveAttribute('href', /learn\/5\.3\//);
-  await tap(page, /new cards/);
+  await tap(page, 'Study more');
   await expect(currentReviewCard(page)).toBeVisible();
 
   await open(page, '');

@@ -89,7 +89,7 @@ export const practiceViews: { readonly [Kind in Practice['kind']]: PracticeView<
       const note = isReturn ? 'Try a case that you missed' : 'Read a design, and find what breaks it';
       return { title: 'Practise with a case', note, label: 'Start the case', path: `${CASES_PATH}#${START_FRAGMENT}` };
     },
-    describeDone: () => ({ note: 'Finished', path: CASES_PATH }),
+    describeDone: () => ({ note: 'Finished', path: '/questions/' }),
     illustrate: () => ({ ...buildRing(SENTENCES_PER_CASE), centre: { count: '?' } }),
   },
   exam: {
