@@ -50,7 +50,12 @@ const appPageEntries: readonly SearchEntry[] = [
     'Questions on what you’ve read.',
     'mixed quiz drill topic',
   ),
-  createPageEntry('/concepts/', 'Key concepts', 'The main ideas and the glossary.', 'glossary terms words definitions'),
+  createPageEntry(
+    '/concepts/',
+    'Key concepts',
+    'The key concepts and the glossary.',
+    'glossary terms words definitions',
+  ),
   createPageEntry('/questions/', 'Questions to ask', 'The table of questions for any design.', 'your system design'),
   createPageEntry('/questions/cases/', 'Cases', 'Find what breaks a design.', 'spot the flaw practise'),
   createPageEntry(

@@ -34,7 +34,7 @@ export function MasteryRow({ mastery }: MasteryRowProps): VNode {
   );
 }
 
-/** The icons already show which parts are open, so the text only lists them if there are few. */
+/** Counts the part that's under way, or else lists the open parts. */
 function OpenParts({ mastery }: MasteryRowProps): VNode | null {
   const parts = mastery.parts.filter(({ isDone }) => !isDone);
   const [firstPart] = parts;
@@ -43,16 +43,14 @@ function OpenParts({ mastery }: MasteryRowProps): VNode | null {
   const failedQuiz = parts.find((part) => part.kind === 'quiz' && part.isStarted);
   const isUnderWay = firstPart.isStarted && (firstPart.kind === 'lesson' || parts.length === 1);
   const countedPart = failedQuiz ?? (isUnderWay ? firstPart : undefined);
-  if (!countedPart && parts.length <= MAX_LISTED_PARTS) return <small>{partsLeft} </small>;
+  if (!countedPart) return <small>{partsLeft} </small>;
   return (
     <>
-      <small>{countedPart ? formatPart(countedPart) : `${parts.length} parts left`} </small>
+      <small>{formatPart(countedPart)} </small>
       {parts.length > 1 && <span class="hidden-text">{partsLeft} </span>}
     </>
   );
 }
-
-const MAX_LISTED_PARTS = 2;
 
 function formatPart(part: MasteryPart): string {
   const need = part.kind === 'cards' ? `, and need ${part.neededCount}${formatUnseenCount(part)}` : '';

@@ -35,7 +35,7 @@ export function ConceptReviewToggle({ model }: { readonly model: ConceptModel })
   return (
     <div class="stack roomy">
       <p class="quiet">
-        You can add {formatCount(state.untaughtCardCount, 'card')} from lessons you haven’t done, up to your new-card
+        You can add {formatCount(state.untaughtCardCount, 'card')} from sections you haven’t done, up to your new-card
         limit.
       </p>
       <Button onClick={() => void toggle()} elementRef={buttonRef}>

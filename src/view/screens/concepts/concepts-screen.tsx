@@ -153,7 +153,7 @@ function NoMatches({ query }: { readonly query: string }) {
       title="No matching concepts"
       action={<Button href={href(`/search/?q=${encodeURIComponent(query.trim())}`)}>Search the whole course</Button>}
     >
-      No name or definition contains “{query.trim()}”, but the lessons might.
+      No name or definition contains “{query.trim()}”, but the sections might.
     </EmptyState>
   );
 }

@@ -81,7 +81,7 @@ function ExplainView({ data: { concept, hue, prompts } }: { readonly data: Expla
     announce(isSuspended ? 'Unsuspended.' : 'Suspended. Your reviews won’t ask this.');
   };
   const conceptPath = `/concepts/${concept.id}/`;
-  const skip = nextPrompt && <FooterAction onClick={showNext}>Next prompt</FooterAction>;
+  const skip = nextPrompt && <FooterAction onClick={showNext}>Next question</FooterAction>;
   const isSuspended = progress?.preview.row?.isSuspended === true;
   return (
     <StudyFrame
@@ -146,7 +146,7 @@ function TodaysAnswer({ prompt, answer }: { readonly prompt: ExplainPrompt; read
       <Prose as="p" class="quiet" text={prompt.prompt} />
       <PointsList points={points} missed={missed} />
       <p>
-        <a href={href(lessonPath)}>See it in the lesson</a>
+        <a href={href(lessonPath)}>See the section</a>
       </p>
     </CardSurface>
   );

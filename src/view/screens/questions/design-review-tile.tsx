@@ -27,7 +27,7 @@ export function DesignReviewTile({ pages: { questions, offersReviews } }: { read
       href={href('/questions/review/')}
       picture={<ProgressRing nodes={nodes} />}
       kicker={latestReview && formatCount(reviews.length, 'design review')}
-      title="Review your own system"
+      title="A design review of your system"
       note={
         latestReview
           ? `${formatReviewName(latestReview)}: ${answeredCount}\u00a0of\u00a0${nodes.length} answered`

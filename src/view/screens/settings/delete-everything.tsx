@@ -65,8 +65,8 @@ export function DeleteEverything({ model, backup }: DeleteEverythingProps) {
             <li>the automatic copies of your progress</li>
           </ul>
           <p class="quiet">
-            You can’t undo this without a backup. It doesn’t affect the lessons, your backup files, your other devices
-            or what you’ve studied in another course.
+            You can’t undo this without a backup. It doesn’t affect the course, your backup files, your other devices or
+            what you’ve studied in another course.
           </p>
           {sync.isOn() && (
             <Deferred load={optional.loadLeaveSyncWarning} props={{}}>

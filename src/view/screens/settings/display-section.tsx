@@ -60,7 +60,7 @@ export function DisplaySection({ model: { field } }: { readonly model: SettingsM
 function ReadingSample() {
   return (
     <div class={`stack loose ${styles.sample}`} role="group" aria-label="Text preview">
-      <p class="read">This is how lesson text looks.</p>
+      <p class="read">This is how a section’s text looks.</p>
       <p class="read">Choose a size and spacing you can read comfortably for ten minutes.</p>
     </div>
   );

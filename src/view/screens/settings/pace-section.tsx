@@ -26,7 +26,7 @@ export function PaceSection({ model, settings }: { readonly model: SettingsModel
           unit="minutes"
           min={settingRules.minutesPerDay.least}
           max={settingRules.minutesPerDay.most}
-          note="That covers your review, lessons and practice."
+          note="That covers your review, sections and practice."
           {...field('minutesPerDay')}
         />
         <NumberSetting

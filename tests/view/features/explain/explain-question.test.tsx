@@ -94,7 +94,7 @@ test('a prompt can be suspended in a review, and unsuspended and answered on its
   for (const point of await screen.findAllByRole('checkbox')) fireEvent.click(point);
   await press('Done');
   await expectFocusOn(`You covered ${prompt.points.length} of ${prompt.points.length} points`);
-  await press('Next prompt');
+  await press('Next question');
   await expectFocusOn(otherPromptText);
 });
 

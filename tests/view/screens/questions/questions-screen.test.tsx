@@ -81,7 +81,7 @@ test('a tile links to the learner’s design reviews, and shows the progress of 
     questions: async () => ({ ...(await content.questions()), offersReviews: true }),
   });
   await renderScreen(questionsScreen, {}, services);
-  const tile = screen.getByRole('link', { name: /Review your own system/ });
+  const tile = screen.getByRole('link', { name: /A design review of your system/ });
   expect(tile.getAttribute('href')).toBe('/questions/review/');
   const review = { review: 'desk', system: 'Ticket desk', answers: { 'what-if-fog': 'We wait.' } };
   await services.progress.append([{ kind: 'designReviewSaved', ...review }], services.clock.now());
@@ -97,7 +97,7 @@ test('a course without design models doesn’t offer any', async () => {
 test('a course with only the table doesn’t offer a design review, but a stored review can still be reached', async () => {
   const services = fakeServices();
   await renderScreen(questionsScreen, {}, services);
-  expect(screen.queryByRole('link', { name: /Review your own system/ })).toBeNull();
+  expect(screen.queryByRole('link', { name: /A design review of your system/ })).toBeNull();
   const review = { review: 'desk', system: 'Ticket desk', answers: {} };
   await services.progress.append([{ kind: 'designReviewSaved', ...review }], services.clock.now());
   expect((await screen.findByRole('link', { name: /Ticket desk/ })).getAttribute('href')).toBe('/questions/review/');

@@ -63,7 +63,7 @@ test('a number is saved when the learner leaves the field, and a number out of r
 
 test('a text preview shows the chosen line and letter spacing', async () => {
   await renderSettings();
-  expect(screen.getByRole('group', { name: 'Text preview' }).textContent).toMatch(/how lesson text looks/);
+  expect(screen.getByRole('group', { name: 'Text preview' }).textContent).toMatch(/how a section’s text looks/);
   const getWideOption = (name: string) =>
     within(screen.getByRole('group', { name })).getByRole('radio', { name: 'Wide' });
   fireEvent.click(getWideOption('Line spacing'));
