@@ -27,7 +27,7 @@ test('a review lists each risk once, links it to its options, and can be exporte
   await page.getByRole('button', { name: 'Show the answers' }).tap();
   await page.getByRole('button', { name: 'Add to a design review' }).tap();
   await page.getByRole('dialog').getByRole('button', { name: 'Checkout' }).tap();
-  await expectFocusOn(page, 'The configuration is in the review');
+  await expectFocusOn(page, 'The configuration is in the design review');
   await page.getByRole('link', { name: 'Open the design review' }).tap();
 
   const risks = page.getByRole('region', { name: 'Risks' });
