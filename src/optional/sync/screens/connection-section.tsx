@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { PageSection } from '#view/features/page/progress-tab-page.tsx';
+import { PageSection } from '#view/features/page/settings-page.tsx';
 import { LeaveSyncWarning } from './leave-sync-warning.tsx';
 import { useServices } from '#device/services/services.ts';
 import { getRemoteWebUrl } from '#optional/sync/services/access-fields.ts';

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'preact/hooks';
 import { encodeQR } from 'qr';
-import { PageSection } from '#view/features/page/progress-tab-page.tsx';
+import { PageSection } from '#view/features/page/settings-page.tsx';
 import { SaveSyncCodeButtons } from './save-code-buttons.tsx';
 import { encodeSyncCode } from '#optional/sync/services/sync-code.ts';
 import type { SyncService } from '#optional/sync/services/sync-service.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { Screen } from '#view/features/page/screen.ts';
-import { PageSection, ProgressTabPage } from '#view/features/page/progress-tab-page.tsx';
+import { PageSection, SettingsPage } from '#view/features/page/settings-page.tsx';
 import { useSync } from './use-sync.ts';
 import { ConflictList } from '#view/features/writing/conflict-list.tsx';
 import { Notice } from '#view/ui/layout/notice.tsx';
@@ -29,18 +29,18 @@ function SyncView() {
   // The pressed button disappears after connecting or disconnecting, so the content that replaces it takes the focus.
   const [lastAction, setLastAction] = useState<'connected' | 'disconnected' | null>(null);
   const onConnected = () => setLastAction('connected');
-  if (sync === null) return <ProgressTabPage title="Sync" notice={null} children={null} />;
+  if (sync === null) return <SettingsPage title="Sync" notice={null} children={null} />;
   if (!isSecureContext) {
     const message =
       'Sync needs this site to be served over HTTPS, because browsers only offer encryption on secure sites.';
-    return <ProgressTabPage title="Sync" notice={<Notice tone="bad">{message}</Notice>} children={null} />;
+    return <SettingsPage title="Sync" notice={<Notice tone="bad">{message}</Notice>} children={null} />;
   }
   const { pairing } = sync.state.value;
   const originWarning = getSharedOriginWarning();
   const originNotice = originWarning && <Notice>{originWarning}</Notice>;
   if (pairing !== null) {
     return (
-      <ProgressTabPage title="Sync" notice={null}>
+      <SettingsPage title="Sync" notice={null}>
         <div class="stack" key="status">
           <SyncStatusSection sync={sync} access={pairing.access} wasJustEnabled={lastAction === 'connected'} />
           <ConflictList />
@@ -50,7 +50,7 @@ function SyncView() {
           <ConnectionSection sync={sync} pairing={pairing} onDisconnected={() => setLastAction('disconnected')} />
           {originNotice}
         </div>
-      </ProgressTabPage>
+      </SettingsPage>
     );
   }
   const introduction = (
@@ -63,7 +63,7 @@ function SyncView() {
     </p>
   );
   return (
-    <ProgressTabPage
+    <SettingsPage
       title="Sync"
       notice={
         <>
@@ -90,7 +90,7 @@ function SyncView() {
           </Sheet>
         </PageSection>
       </div>
-    </ProgressTabPage>
+    </SettingsPage>
   );
 }
 

@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { formatCount } from '#base/plural.ts';
 import { formatEventCount } from '#view/features/backup/backup-messages.ts';
-import { PageSection } from '#view/features/page/progress-tab-page.tsx';
+import { PageSection } from '#view/features/page/settings-page.tsx';
 import { ServerMessage } from './server-message.tsx';
 import { formatLastSync } from './sync-status-text.ts';
 import { href } from '#device/services/browser/navigation-service.ts';

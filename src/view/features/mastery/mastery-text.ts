@@ -1,8 +1,6 @@
 /** Puts a concept's mastery into words, so that every screen uses the same ones. */
-import { capitalise } from '#base/capitalise.ts';
-import { formatList } from '#base/format-list.ts';
 import { formatCount } from '#base/plural.ts';
-import { type ConceptMastery, type MasteryPart } from '#study/progress/mastery/mastery.ts';
+import type { ConceptMastery, MasteryPart } from '#study/progress/mastery/mastery.ts';
 
 export const partNames: Readonly<Record<MasteryPart['kind'], string>> = {
   lesson: 'Lesson',
@@ -14,12 +12,6 @@ export const partNames: Readonly<Record<MasteryPart['kind'], string>> = {
 export function formatMasteryStatus({ status, needsRefresh }: ConceptMastery): string {
   if (status === 'mastered') return needsRefresh ? 'Needs a refresh' : 'Mastered';
   return status === 'started' ? 'In progress' : 'Not started';
-}
-
-/** For example, "Cards, quiz and puzzle left". It's empty if every part is done. */
-export function formatPartsLeft({ parts }: ConceptMastery): string {
-  const kindsLeft = parts.filter(({ isDone }) => !isDone).map(({ kind }) => kind);
-  return kindsLeft.length > 0 ? `${capitalise(formatList(kindsLeft))} left` : '';
 }
 
 /** Says how far one part has got, for use after its name, as in "2 of 4 sections" or "not solved yet". */

@@ -5,7 +5,7 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { focusNextTextarea, enterKeyProps } from '#view/ui/controls/enter-key.ts';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
-import { PageSection } from '#view/features/page/progress-tab-page.tsx';
+import { PageSection } from '#view/features/page/settings-page.tsx';
 
 export function AboutSection() {
   return (

@@ -14,7 +14,7 @@ import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Deferred } from '#view/ui/layout/deferred.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import type { StorageSettingsModel } from './storage-settings-model.ts';
-import { PageSection } from '#view/features/page/progress-tab-page.tsx';
+import { PageSection } from '#view/features/page/settings-page.tsx';
 import styles from './settings-screen.module.css';
 
 interface BackupSectionProps {

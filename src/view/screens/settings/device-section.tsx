@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { formatList } from '#base/format-list.ts';
 import { DownloadFailureText } from '#view/features/page/download-failure.tsx';
-import { PageSection } from '#view/features/page/progress-tab-page.tsx';
+import { PageSection } from '#view/features/page/settings-page.tsx';
 import { useOfflineReadiness } from '#view/features/saving/use-offline-readiness.ts';
 import { offlineError } from '#device/services/updates/offline-error.ts';
 import type { OfflineReadiness } from '#device/services/updates/offline-readiness.ts';

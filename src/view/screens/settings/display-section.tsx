@@ -1,7 +1,7 @@
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { ChoiceSetting } from './choice-setting.tsx';
-import { PageSection } from '#view/features/page/progress-tab-page.tsx';
+import { PageSection } from '#view/features/page/settings-page.tsx';
 import { WORD_SEPARATOR } from '#view/ui/text/word-separator.ts';
 import type { SettingsModel } from './settings-model.ts';
 import styles from './settings-screen.module.css';

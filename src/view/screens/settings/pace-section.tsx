@@ -4,7 +4,7 @@ import type { Collection } from '#study/planner/collection.ts';
 import { type Settings, settingRules } from '#study/progress/log/settings.ts';
 import { Disclosure } from '#view/ui/controls/disclosure.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
-import { PageSection } from '#view/features/page/progress-tab-page.tsx';
+import { PageSection } from '#view/features/page/settings-page.tsx';
 import { formatDate } from '#view/features/formatting/format-date.ts';
 import { useServices } from '#device/services/services.ts';
 import { NumberSetting } from './number-setting.tsx';

@@ -4,7 +4,7 @@ import { useServices } from '#device/services/services.ts';
 import { useScreenModel } from '#view/features/page/screen-model.ts';
 import type { Screen } from '#view/features/page/screen.ts';
 import { StorageNotice } from '#view/features/saving/storage-notice.tsx';
-import { ProgressTabPage } from '#view/features/page/progress-tab-page.tsx';
+import { SettingsPage } from '#view/features/page/settings-page.tsx';
 import { useLateFragment } from '#view/features/page/use-late-fragment.ts';
 import { AboutSection } from './about-section.tsx';
 import { BackupSection } from './backup-section.tsx';
@@ -39,7 +39,7 @@ function SettingsView() {
     settings !== null && storageModel.state.value.storage !== null && areSnapshotsLoaded && missingImageCount !== null;
   useLateFragment(isLoaded);
   return (
-    <ProgressTabPage
+    <SettingsPage
       title="Settings"
       notice={<StorageNotice error={model.error.value} onRetry={() => void model.retry()} />}
     >
@@ -57,6 +57,6 @@ function SettingsView() {
           </div>
         </>
       )}
-    </ProgressTabPage>
+    </SettingsPage>
   );
 }

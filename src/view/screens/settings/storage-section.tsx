@@ -9,7 +9,7 @@ import { announce } from '#view/ui/layout/live-region.tsx';
 import { Sheet } from '#view/ui/layout/sheet.tsx';
 import { DeleteEverything } from './delete-everything.tsx';
 import type { StorageSettingsModel } from './storage-settings-model.ts';
-import { PageSection } from '#view/features/page/progress-tab-page.tsx';
+import { PageSection } from '#view/features/page/settings-page.tsx';
 import { MissingImagesNotice } from './missing-images.tsx';
 import { StoredImagesPanel } from './stored-images-panel.tsx';
 import styles from './settings-screen.module.css';

@@ -73,7 +73,7 @@ test('every screen agrees on each concept’s status, and none offers a quiz tha
     const expectTiles = (getPathEnd: (conceptId: string) => string) => () => {
       for (const mastery of concepts) {
         const tile = document.querySelector(`a[href$="${getPathEnd(mastery.concept.id)}"]`);
-        expect(tile?.textContent).toContain(formatMasteryStatus(mastery));
+        expect(tile?.textContent.includes(', mastered')).toBe(mastery.status === 'mastered');
       }
     };
 
@@ -93,11 +93,11 @@ test('every screen agrees on each concept’s status, and none offers a quiz tha
     for (const mastery of concepts) {
       const expectPanel = () => {
         screen.getByRole('heading', { name: formatMasteryStatus(mastery) });
-        expectParts(screen.getByRole('list', { name: 'Parts' }), mastery);
+        expectParts(screen.getByRole('list', { name: 'Mastery' }), mastery);
       };
       await expectScreen(conceptScreen, expectPanel, { concept: mastery.concept.id });
     }
   });
   await fc.assert(property, { seed: 1, numRuns: chooseSweepSize(4, 60), endOnFailure: true });
-  expect([...statuses].sort()).toEqual(['dueAgain', 'mastered', 'started']);
+  expect([...statuses].sort()).toEqual(['mastered', 'started']);
 });

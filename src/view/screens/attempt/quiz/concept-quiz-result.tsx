@@ -11,6 +11,8 @@ import { computeMastery, findPart, type ConceptMastery } from '#study/progress/m
 import { PUZZLE_MINUTES } from '#study/progress/mastery/puzzle-part.ts';
 import { toStudyDay, type StudyDay } from '#study/scheduling/study-day.ts';
 import { useServices } from '#device/services/services.ts';
+import { href } from '#device/services/browser/navigation-service.ts';
+import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { StudyFooter } from '#view/ui/layout/study-footer.tsx';
 import {
   getDoneLink,
@@ -20,7 +22,7 @@ import {
   StudyAheadButton,
   type NextAction,
 } from '#view/features/day/next-action.tsx';
-import { MasteryRow } from '#view/features/mastery/mastery-row.tsx';
+import { formatMasteryStatus } from '#view/features/mastery/mastery-text.ts';
 import { QUIZZES_LINK } from '#view/features/modules/quiz-paths.ts';
 import { OtherResults } from '../attempt-history.tsx';
 import type { AttemptModel } from '../attempt-model.ts';
@@ -54,7 +56,13 @@ export function ConceptQuizResult({ model, attempt, concept, modules, day }: Con
   return (
     <>
       <QuizResult {...{ model, attempt, title }} summary={describeResult(attempt, state, today)}>
-        <div class={`box ${styles.concept}`}>{mastery && <MasteryRow mastery={mastery} />}</div>
+        <div class={`box ${styles.concept}`}>
+          {mastery && (
+            <LinkRow href={href(`/concepts/${mastery.concept.id}/`)} end={formatMasteryStatus(mastery)}>
+              {mastery.concept.name}
+            </LinkRow>
+          )}
+        </div>
       </QuizResult>
       <OtherResults model={model} />
       <StudyFooter secondary={<StopStudyingButton day={day} action={action} />}>

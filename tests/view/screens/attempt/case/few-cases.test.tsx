@@ -44,7 +44,7 @@ async function listMentions(learner: DailyLearner): Promise<readonly boolean[]> 
   const mentions = [];
   for (const [page, loadedText] of [
     [courseRecordScreen, /^3 attempts$/],
-    [examScreen, /^There are two questions/],
+    [examScreen, /^There’s no pass mark/],
     [practiseScreen, /checks passed$/],
   ] as const) {
     cleanup();

@@ -63,7 +63,9 @@ test('a pass shows the concept’s row, and still counts after a failed retake',
   const { attempt } = await takeAttempt(services, quizzes.get('raft')!, () => true);
   await openQuiz(attempt);
   await screen.findByText(/counts towards mastering/);
-  expect((await screen.findByRole('link', { name: /^Raft .*left/ })).getAttribute('href')).toBe('/concepts/raft/');
+  expect((await screen.findByRole('link', { name: /^Raft\s+In progress$/ })).getAttribute('href')).toBe(
+    '/concepts/raft/',
+  );
   services.advanceTime({ days: 1 });
   await openQuiz();
   await screen.findByText(/a retake can’t undo that/);

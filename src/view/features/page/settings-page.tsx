@@ -3,7 +3,7 @@ import { useId, useLayoutEffect, useState } from 'preact/hooks';
 import { href, PREVIOUS_PATH } from '#device/services/browser/navigation-service.ts';
 import { useServices } from '#device/services/services.ts';
 import { PageHeader } from './page-header.tsx';
-import styles from './progress-tab-page.module.css';
+import styles from './settings-page.module.css';
 
 const settingsPages = [
   { title: 'Settings', path: '/you/settings/' },
@@ -17,7 +17,7 @@ const otherTabLinks = [
   { path: '/practise/', name: 'Back to Practise' },
 ];
 
-interface ProgressTabPageProps {
+interface SettingsPageProps {
   readonly title: (typeof settingsPages)[number]['title'];
   /** Shown between the header and the sections. */
   readonly notice: ComponentChildren;
@@ -26,7 +26,7 @@ interface ProgressTabPageProps {
 }
 
 /** The shared layout for Settings and Sync. On a wide screen, the sidebar replaces the links between them. */
-export function ProgressTabPage({ title, notice, children }: ProgressTabPageProps) {
+export function SettingsPage({ title, notice, children }: SettingsPageProps) {
   const backLink = useLinkToPreviousTab();
   return (
     <div class={`stack ${styles.page}`} data-wide>
