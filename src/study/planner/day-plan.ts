@@ -56,7 +56,8 @@ function planWork(collection: Collection, review: ReviewTask | undefined): reado
   const { freeMinutes, sureWork, nextWork } = getDayBudget(collection);
   const { cards = 0, retries = 0, prompts = 0 } = review ?? {};
   const reviewMinutes = ((cards + retries) * SECONDS_PER_CARD) / 60 + prompts * PROMPT_MINUTES;
-  return [...sureWork, ...fitWork(nextWork, freeMinutes - reviewMinutes)];
+  // A card is a third of a minute, so without rounding, a piece that exactly fits could come and go.
+  return [...sureWork, ...fitWork(nextWork, Math.round(60 * (freeMinutes - reviewMinutes)) / 60)];
 }
 
 /** Lists the work that the day would still have if each card had been asked once, and taken the time that we assume. */
