@@ -100,9 +100,9 @@ async function studyOnSecondDay(context: BrowserContext, page: Page): Promise<vo
   await expect(page.getByText('2 days of study', { exact: true })).toBeVisible();
 }
 
-/** Reads the number of cards from "Review 7 cards" or "7 new cards" on Today. */
+/** Reads the number of cards from "Review 7 cards" or "7 new cards are ready" on Today. */
 async function countOfferedCards(page: Page): Promise<number> {
-  const label = await page.getByText(/^(Review (up to )?\d+|\d+ new) cards? ?$/).textContent();
+  const label = await page.getByText(/^(Review (up to )?\d+ cards? ?$|\d+ new cards? (is|are) ready)/).textContent();
   return Number.parseInt(label?.replace(/^\D+/, '') ?? '', 10);
 }
 
