@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { useMemo } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { capitalise } from '#base/capitalise.ts';
 import type { Collection } from '#study/planner/collection.ts';
 import { getDeadlinePace } from '#study/planner/pace.ts';
@@ -9,17 +9,21 @@ import { href } from '#device/services/browser/navigation-service.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { describeCourseEnd } from '#view/features/day/course-end-text.ts';
 import { formatDate } from '#view/features/formatting/format-date.ts';
+import styles from './progress-screen.module.css';
 
 const MINUTES_PATH = '/minutes/';
-const CHOOSE_MINUTES = { text: 'Choose your minutes a day', path: MINUTES_PATH };
+
+type Pace = Readonly<Record<'text' | 'path', string>>;
 
 /** One line on when the course ends, or whether the learner is on track for their deadline. */
 export function PaceLine({ collection }: { readonly collection: Collection | undefined }): VNode {
-  const { text, path } = useMemo(() => (collection ? describePace(collection) : CHOOSE_MINUTES), [collection]);
-  return <LinkRow href={href(path)}>{text}</LinkRow>;
+  const [pace, setPace] = useState<Pace>();
+  // The forecast simulates the rest of the course, so it waits until the page has been painted.
+  useEffect(() => setPace(collection && describePace(collection)), [collection]);
+  return <div class={styles.pace}>{pace && <LinkRow href={href(pace.path)}>{pace.text}</LinkRow>}</div>;
 }
 
-function describePace(collection: Collection): Readonly<Record<'text' | 'path', string>> {
+function describePace(collection: Collection): Pace {
   const { settings, studyRows, today } = collection;
   const { deadline, steps } = getDayWork(collection);
   if (deadline) {
@@ -29,7 +33,7 @@ function describePace(collection: Collection): Readonly<Record<'text' | 'path', 
   }
   const pass = findCourseFinishingPass(studyRows);
   if (pass) return { text: `You finished the course on ${formatDate(pass.day, today)}`, path: '/you/finished/' };
-  if (steps.length === 0) return CHOOSE_MINUTES;
+  if (steps.length === 0) return { text: 'Choose your minutes a day', path: MINUTES_PATH };
   const minutes = settings.minutesPerDay;
   return { text: `${minutes} min a day: ${describeCourseEnd(collection, minutes)}`, path: MINUTES_PATH };
 }

@@ -81,7 +81,7 @@ test('staying away lowers the chart and flags the concept here and in the record
     for (const { id } of (await services.content.deck()).cards) await appendGrade(services, id);
   }
   await renderProgress();
-  screen.getByRole('link', { name: 'You finished the course on 22 November' });
+  await screen.findByRole('link', { name: 'You finished the course on 22 November' });
   screen.getByRole('row', { name: 'Crossing Mastered' });
   expect(readFigures()).toBe('3 remembered');
 
