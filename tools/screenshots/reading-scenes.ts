@@ -113,7 +113,6 @@ export const readingScenes: readonly ScreenshotScene[] = [
     name: 'today-after-failed-check',
     path: '',
     study: async (learner, { module, bank }) => {
-      learner.goTo(1);
       for (const id of module.module.sections.slice(4)) await learner.read(module, id);
       await learner.takeCheck(bank, {
         items: dedupeTwins(bank.items).slice(0, 10),
@@ -121,7 +120,7 @@ export const readingScenes: readonly ScreenshotScene[] = [
         missed: [1, 3, 5, 8],
       });
     },
-    readyText: 'Not passed',
+    readyText: /Not passed|didn’t pass/,
   },
   {
     name: 'today-after-pause',
