@@ -6,7 +6,7 @@ import {
   type RememberedCards,
   countRememberedCourseCards,
   countRememberedOwnCards,
-} from '#study/planner/remembered-cards.ts';
+} from '#study/cards/remembered-cards.ts';
 import { DAYS_PER_WEEK } from '#study/planner/rhythm.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { Panel } from './panel.tsx';

@@ -1,5 +1,5 @@
 /** Counts the cards that the learner remembers, today and on each earlier day, from the spans on the cards' rows. */
-import { type Collection, isCardRowCurrent } from './collection.ts';
+import { type Collection, isCardRowCurrent } from '#study/planner/collection.ts';
 import type { CardRow } from '#study/progress/projections/rows.ts';
 import { REMEMBERED_HISTORY_DAYS, endSpans } from '#study/scheduling/remembered-spans.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { buildCollection } from '#study/planner/collection.ts';
-import { countRememberedCourseCards } from '#study/planner/remembered-cards.ts';
+import { countRememberedCourseCards } from '#study/cards/remembered-cards.ts';
 import type { EventBody, LogEvent, ProgressEvent } from '#study/progress/log/event.ts';
 import { REMEMBERED_HISTORY_DAYS, extendSpans, endSpans } from '#study/scheduling/remembered-spans.ts';
 import { DAY_MS, type StudyDay, toStudyDay } from '#study/scheduling/study-day.ts';
