@@ -92,10 +92,9 @@ test('the three ideas with the most misses are practised, misses first, and gett
   expect(await readMisses()).toEqual([['slow-or-dead', 'card']]);
 });
 
-test('a deadline’s last day offers the weakest ideas first', async () => {
+test('once a deadline’s steps are done, the weakest ideas are the first offer', async () => {
   await learner.grade(link.card, 'review', 'again');
-  await changeSetting('readyBy', learner.today() + 1);
   expect(await readOffers()).not.toContain('weakIdeas');
-  learner.wait(1);
+  await changeSetting('readyBy', learner.today() + 7);
   expect((await readOffers())[0]).toBe('weakIdeas');
 });
