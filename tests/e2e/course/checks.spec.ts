@@ -127,7 +127,7 @@ test('an expert tests out of two modules, skips a section, takes a note, finishe
   await open(page, 'check/5.3/');
   await takeCheck(page, '5.3', 1, true);
   await expect(page.getByRole('main').getByText(/passed every check.*sections are optional/)).toBeInViewport();
-  await expect(page.getByRole('list', { name: 'Key concepts' }).getByRole('link')).toHaveCount(
+  await expect(page.getByRole('table', { name: 'Concepts' }).getByRole('link')).toHaveCount(
     readConceptPages().concepts.filter(({ isKey }) => isKey).length,
   );
   const { hook, quote, leadsTo } = readTrackFront().track;
