@@ -4,8 +4,8 @@ export interface Timed {
   readonly minutes: number;
 }
 
-/** A piece of work that's longer than the time that's left is still added if at least this much is. */
-const MIN_MINUTES_FOR_WORK = 4;
+/** A piece that's longer than the time that's left is still added if this much is left, and it runs over by no more. */
+const SLACK_MINUTES = 4;
 
 export const sumMinutes = (list: readonly Timed[]): number => list.reduce((sum, { minutes }) => sum + minutes, 0);
 
@@ -20,7 +20,8 @@ export const takeTurns = <Work>(first: readonly Work[], second: readonly Work[])
 export function fitWork<Work extends Timed>(queue: readonly Work[], minutes: number): readonly Work[] {
   const fitted: Work[] = [];
   for (const work of queue) {
-    if (minutes - sumMinutes(fitted) < Math.min(work.minutes, MIN_MINUTES_FOR_WORK)) break;
+    const neededMinutes = Math.max(Math.min(work.minutes, SLACK_MINUTES), work.minutes - SLACK_MINUTES);
+    if (minutes - sumMinutes(fitted) < neededMinutes) break;
     fitted.push(work);
   }
   return fitted;

@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest';
+import { sumMinutes } from '#study/planner/fit-work.ts';
 import { getOpenMisses } from '#study/planner/missed-questions.ts';
 import { listPractice } from '#study/planner/practice-queue.ts';
 import { buildTaskRow } from '#view/screens/today/task-row.ts';
@@ -7,6 +8,7 @@ import {
   deck,
   holdNewCards,
   learner,
+  missCards,
   modules,
   passCourse,
   readOffers,
@@ -117,6 +119,20 @@ describe('the exam', () => {
   const finishPractice = async () => {
     for (const { id, puzzles } of deck.masteryGoals) await learner.solve(puzzles[0]!).then(() => learner.quiz(id));
   };
+
+  test('waits for a day that has room for it, or for a visit after one without work', async () => {
+    await finishPractice();
+    for (const { id } of modules) await learner.check(id, 10);
+    for (const _ of todaysCases) await learner.answerCase();
+    await changeSetting('minutesPerDay', 30);
+    await missCards(60);
+    learner.wait(1);
+    expect([await readTopics(), sumMinutes((await readPlan()).open)]).toEqual([[], 22]);
+    await learner.finishDay();
+    learner.wait(1);
+    expect(await readTopics()).toEqual(['exam']);
+    expect(sumMinutes((await readPlan()).open)).toBeLessThanOrEqual(30);
+  });
 
   test('is due from the day after the last lesson, even after an early try, until it’s finished', async () => {
     await learner.quiz(undefined);
