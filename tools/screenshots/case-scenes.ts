@@ -85,7 +85,7 @@ export const caseScenes: readonly ScreenshotScene[] = [
     },
     readyText: 'Another case',
   },
-  { name: 'case-results', path: 'questions/', study: takeFiveCases, readyText: /^\d of \d right$/ },
+  { name: 'case-results', path: 'questions/', study: takeFiveCases, readyText: /^\d of \d right first time$/ },
   {
     name: 'case-in-exam',
     path: 'exam/',

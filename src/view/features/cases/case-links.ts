@@ -1,6 +1,7 @@
 import { START_FRAGMENT } from '#view/features/modules/quiz-paths.ts';
 
 export const CASES_PATH = '/questions/cases/';
+export const CASE_RESULTS_PATH = '/questions/';
 export const CASES_TITLE = 'Cases';
 
 /** Opens the learner's latest answer to a case. */

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import type { ModuleSummary, TrackIndex } from '#content/compiled.ts';
+import { listCaseResults } from '#study/assessment/cases/case-record.ts';
 import { countExamItems } from '#study/assessment/quiz-size.ts';
 import { findExam, isEarlyExam } from '#study/planner/practice-queue.ts';
 import { computeModuleState } from '#study/progress/course/module-state.ts';
@@ -9,6 +10,8 @@ import { type Standing, emptyStanding, isAttemptListed } from '#study/progress/c
 import { href } from '#device/services/browser/navigation-service.ts';
 import { LinkRow } from '#view/ui/controls/link-row.tsx';
 import { Icon } from '#view/ui/styles/icon.tsx';
+import { CASE_RESULTS_PATH, CASES_TITLE } from '#view/features/cases/case-links.ts';
+import { CASE_SCORE_LABEL, formatCaseScore } from '#view/features/cases/case-results-row.tsx';
 import { formatDate } from '#view/features/formatting/format-date.ts';
 import { EXAM_PATH } from '#view/features/modules/quiz-paths.ts';
 import { Panel } from './panel.tsx';
@@ -24,18 +27,20 @@ interface CheckScoresProps {
 const NOT_TAKEN = 'Not taken';
 const IN_PROGRESS = 'In progress';
 
-/** The best score in each check, and the latest in the exam. A course with neither has no panel. */
+/** The best score in each check, the latest in the exam, and the cases' once one has been answered. */
 export function CheckScores({ index: { modules, keyConcepts }, state }: CheckScoresProps): VNode | null {
   const checkedModules = modules.filter(({ checkItemCount }) => checkItemCount > 0);
   const hasExam = countExamItems(keyConcepts) > 0;
-  if (checkedModules.length === 0 && !hasExam) return null;
+  const collection = state?.collection;
+  const caseResults = listCaseResults(collection?.deck.cases ?? [], collection?.studyRows.practice?.cases ?? []);
+  if (checkedModules.length === 0 && !hasExam && caseResults.length === 0) return null;
   const attemptsLink = state?.checks.some(isAttemptListed) && (
     <a class="quiet" href={href(`/you/record/#${ATTEMPTS_ID}`)}>
       All attempts
     </a>
   );
   return (
-    <Panel title={checkedModules.length > 0 ? 'Checks' : 'Exam'} end={attemptsLink}>
+    <Panel title="Scores" end={attemptsLink}>
       <ul class={`lines ${styles.scores}`}>
         {checkedModules.map((module) => (
           <li key={module.id} data-hue={module.hue}>
@@ -51,6 +56,20 @@ export function CheckScores({ index: { modules, keyConcepts }, state }: CheckSco
           <li>
             <LinkRow href={href(EXAM_PATH)} end={state ? <ExamScore state={state} /> : <>{NOT_TAKEN}</>}>
               Final exam{' '}
+            </LinkRow>
+          </li>
+        )}
+        {caseResults.length > 0 && (
+          <li>
+            <LinkRow
+              href={href(CASE_RESULTS_PATH)}
+              end={
+                <span class={styles.score}>
+                  <strong>{formatCaseScore(caseResults)}</strong> {CASE_SCORE_LABEL}
+                </span>
+              }
+            >
+              {CASES_TITLE}{' '}
             </LinkRow>
           </li>
         )}

@@ -6,6 +6,8 @@ import { courseRecordScreen } from '#view/screens/progress/course-record-screen.
 import { progressScreen } from '#view/screens/progress/progress-screen.tsx';
 import { ContentUnavailable } from '#device/services/content/content-service.ts';
 import { createCardGradedEvent, previewGrades } from '#device/services/study/grading.ts';
+import { addCase } from '#tests/authoring/case-fixture.ts';
+import { createDailyLearner } from '#tests/support/daily-learner.ts';
 import { fakeServices, renderScreen, type FakeServices } from '#tests/support/fake-services.tsx';
 import { fixtureContent } from '#tests/support/fixture-content.ts';
 import { withManyCards } from '#tests/support/many-cards.ts';
@@ -28,7 +30,7 @@ const withinSection = (name: string | RegExp) =>
   within(screen.getByRole('heading', { name }).closest('details, section') as HTMLElement);
 const readHeadline = () =>
   screen.getAllByRole('heading', { name: /(done|mastered)$/ }).map(({ textContent }) => textContent);
-const readCheckScore = () => withinSection('Checks').getByRole('link', { name: /^9\.1/ }).textContent;
+const readCheckScore = () => withinSection('Scores').getByRole('link', { name: /^9\.1/ }).textContent;
 const listDoneParts = () =>
   [...document.querySelectorAll<HTMLElement>('[data-done]')].map(({ dataset }) => dataset.part);
 const readFigures = () => withinSection(/^You remember/).getByText(/^\d+ remembered$/).parentElement?.textContent;
@@ -72,6 +74,20 @@ test.each([
   expect(document.querySelectorAll('[data-lit]')).toHaveLength(1);
   expect(readCheckScore()).toBe(`9.1 Crossing ${score}`);
   expect(listDoneParts()).toEqual(['lesson']);
+});
+
+test('the cases have a score once one is answered, which says that it counts first answers', async () => {
+  const learner = await createDailyLearner(fixtureContent((fixture) => void addCase(fixture)));
+  services = { ...fakeServices(learner.services.content), ...learner.services };
+  await learner.check('9.1', 10);
+  await renderProgress();
+  expect(screen.queryByRole('link', { name: /^Cases/ })).toBeNull();
+  await learner.answerCase(() => false);
+  learner.wait(2);
+  await learner.answerCase();
+  await renderProgress();
+  const link = withinSection('Scores').getByRole('link', { name: 'Cases 0 of 1 right first time' });
+  expect(link.getAttribute('href')).toBe('/questions/');
 });
 
 test('staying away lowers the chart and flags the concept here and in the record, but it stays mastered', async () => {
