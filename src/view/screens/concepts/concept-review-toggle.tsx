@@ -22,8 +22,7 @@ export function ConceptReviewToggle({ model }: { readonly model: ConceptModel })
     return (
       <div class="stack roomy">
         <p class="quiet">
-          This concept’s cards are being added to your reviews, up to your new-card limit. If you stop, you keep the
-          ones you’ve started.
+          This concept’s cards are being added to your reviews. If you stop, you keep the ones you’ve started.
         </p>
         <Button onClick={() => void toggle()} elementRef={buttonRef}>
           Stop adding cards
@@ -34,10 +33,7 @@ export function ConceptReviewToggle({ model }: { readonly model: ConceptModel })
   if (!state?.untaughtCardCount) return null;
   return (
     <div class="stack roomy">
-      <p class="quiet">
-        You can add {formatCount(state.untaughtCardCount, 'card')} from sections you haven’t done, up to your new-card
-        limit.
-      </p>
+      <p class="quiet">You can add {formatCount(state.untaughtCardCount, 'card')} from sections you haven’t done.</p>
       <Button onClick={() => void toggle()} elementRef={buttonRef}>
         Add to my reviews
       </Button>

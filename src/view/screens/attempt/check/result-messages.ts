@@ -23,7 +23,7 @@ export const formatRetryLabel = (missedCount: number): string =>
 /** Describes what passing means for a learner who hasn't read these sections. */
 export function describeTestedOut(module: string, unread: readonly { readonly cards: number }[]): string {
   const cardCount = unread.reduce((sum, section) => sum + section.cards, 0);
-  return `Module ${module} counts as done, so you can skip ${unread.length === 1 ? 'its last unread section' : `its ${unread.length} unread sections`}. Your reviews will offer ${formatCount(cardCount, 'more card')}, up to your new-card limit.`;
+  return `Module ${module} counts as done, so you can skip ${unread.length === 1 ? 'its last unread section' : `its ${unread.length} unread sections`}. Your reviews will offer ${formatCount(cardCount, 'more card')}, after any that are due.`;
 }
 
 /** Returns a sentence with a leading space, or an empty string if the learner wasn't sure of any wrong answer. */
