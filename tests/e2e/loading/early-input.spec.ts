@@ -179,6 +179,6 @@ for (const [{ name, paths }, details] of routeGroups) {
 
 test('a worked example that was opened early isn’t replaced by a new review', async ({ page }) => {
   await actBeforeAppStarts(page, 'questions/review/', () => page.locator('#kubernetes-controller summary').click());
-  await expect(page.getByText('No reviews yet')).toBeVisible();
+  await expect(page.getByText('No design reviews yet')).toBeVisible();
   await expect(page.locator('#kubernetes-controller h3').first()).toBeVisible();
 });
