@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { formatCount } from '#base/plural.ts';
 import type { StudyDay } from '#study/scheduling/study-day.ts';
 import { formatRelativeDate } from '#view/features/formatting/format-date.ts';
 import styles from './remembered-chart.module.css';
@@ -23,7 +24,7 @@ export function RememberedChart({ history, cardCount, today }: RememberedChartPr
   const line = `M${points.join('L')}`;
   return (
     <div class={styles.chart} role="img" aria-label={describeHistory(history, today)}>
-      <span class={styles.top}>{top} </span>
+      <span class={styles.top}>{formatCount(top, 'card')} </span>
       <svg viewBox={`0 0 ${SIZE} ${SIZE}`} preserveAspectRatio="none" aria-hidden>
         <path class={styles.area} d={`${line}V${SIZE}H0z`} />
         <path class={styles.line} d={line} />

@@ -105,7 +105,7 @@ test('staying away lowers the chart and flags the concept here and in the record
   await renderProgress();
   expect(readHeadline()[1]).toBe('1 of 1 concept mastered');
   expect(readFigures()).toBe('0 remembered · 3 to refresh');
-  screen.getByRole('img', { name: /: 0 on 21 November 2026, 3 on .*, 0 today$/ });
+  within(screen.getByRole('img', { name: /: 0 on 21 November 2026, 3 on .*, 0 today$/ })).getByText('3 cards');
   screen.getByRole('row', { name: /^Crossing Mastered\s?Needs a refresh$/ });
   cleanup();
   await renderScreen(courseRecordScreen, {}, services);
