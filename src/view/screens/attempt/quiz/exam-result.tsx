@@ -35,12 +35,16 @@ export function ExamResult({ model, attempt, modules }: ExamResultProps): VNode 
   const { right = 0, of = 0 } = attempt.result ?? {};
   const previous = findPreviousAttempt(attempt, state.attempts ?? []);
   const results = listConceptResults(state.assessment, attempt, previous);
+  const sections = listMissedSections(attempt, state, modules);
   const summary = `${describeChange(attempt, previous, today)} ${describeMistakes(attempt, results)}`.trim();
   return (
     <>
       <ResultHeader model={model} attempt={attempt} title={`You got ${right} of ${of}`} summary={summary} />
-      <ExamTable {...{ attempt, previous, results, modules, today }} />
-      <ExamAdvice sections={listMissedSections(attempt, state, modules)} />
+      <ExamTable
+        {...{ attempt, previous, results, modules, today }}
+        hasUnreadSections={sections.some(({ isDone }) => !isDone)}
+      />
+      <ExamAdvice sections={sections} />
       <OtherResults model={model} />
       <ExamFooter attempt={attempt} day={day} hasSeenAnswers={typeof state.previousPage === 'number'} />
     </>

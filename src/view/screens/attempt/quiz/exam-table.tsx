@@ -15,10 +15,12 @@ interface ExamTableProps {
   readonly results: readonly ConceptResult[];
   readonly modules: readonly ModuleSummary[];
   readonly today: StudyDay;
+  /** Whether a mistake is from a section that isn't done, which reviews wait for. */
+  readonly hasUnreadSections: boolean;
 }
 
 /** Each concept's answers and then the cases', which link to their questions. A first attempt has no comparisons. */
-export function ExamTable({ attempt, previous, results, modules, today }: ExamTableProps): VNode {
+export function ExamTable({ attempt, previous, results, modules, today, hasUnreadSections }: ExamTableProps): VNode {
   const cases = listCaseAnswers(attempt);
   const previousCases = previous ? listCaseAnswers(previous) : [];
   return (
@@ -63,7 +65,9 @@ export function ExamTable({ attempt, previous, results, modules, today }: ExamTa
         </tbody>
       </table>
       {!attempt.isOutscored && results.some((result) => countMisses(result) > 0) && (
-        <p class="quiet">Your reviews bring back your mistakes, once you’ve read their sections.</p>
+        <p class="quiet">
+          Your reviews bring back your mistakes{hasUnreadSections && ', once you’ve read their sections'}.
+        </p>
       )}
     </div>
   );

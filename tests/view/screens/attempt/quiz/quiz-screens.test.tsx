@@ -108,6 +108,15 @@ test('the exam’s result only counts its own mistakes, and lists a section for 
   expect(links.reduce((sum, link) => sum + Number(/(\d)\smistakes?$/.exec(link.textContent)?.[1]), 0)).toBe(4);
 });
 
+test('the exam’s result only asks for the mistakes’ sections to be read if they haven’t been', async () => {
+  const { attempt } = await takeAttempt(services, exam, (_, index) => index > 0);
+  await openPage(examScreen, attempt);
+  await screen.findByText('Your reviews bring back your mistakes, once you’ve read their sections.');
+  for (const check of checks.values()) await takeAttempt(services, check, () => true);
+  await openPage(examScreen, attempt);
+  await screen.findByText('Your reviews bring back your mistakes.');
+});
+
 test('the exam’s result mentions missed cases, and they don’t interrupt the walk through its mistakes', async () => {
   const { attempt, items } = await takeAttempt(services, exam, (_, index) => index < 20);
   await openPage(examScreen, attempt);
