@@ -19,7 +19,7 @@ const MAX_CARDS = 12;
 
 export type IdeasPractice = { readonly cards: readonly string[] } | { readonly caseId: string };
 
-/** Returns cards to practise or else a case to retry. There's neither if all that's left is a case that was missed today. */
+/** Returns cards to practise or else a case to retry. There's neither once every miss has been practised today. */
 export function findIdeasPractice(collection: Collection, ideas: readonly WeakIdea[]): IdeasPractice | undefined {
   const cards = pickCardsForIdeas(collection, ideas);
   if (cards.length > 0) return { cards };
@@ -28,14 +28,19 @@ export function findIdeasPractice(collection: Collection, ideas: readonly WeakId
   return missedCase && { caseId: missedCase.id };
 }
 
-/** Picks the ideas' misses, taking turns, and fills the time with their other cards that are likeliest to be forgotten. */
+/**
+ * Picks the ideas' misses that haven't been reviewed today, taking turns. If there are any, it fills the time with the
+ * ideas' other cards that are likeliest to be forgotten.
+ */
 export function pickCardsForIdeas(collection: Collection, ideas: readonly WeakIdea[]): readonly string[] {
   const { deck, rows, today } = collection;
   // Today's misses go last, because a right answer can't clear them yet.
   const missedIds = ideas
     .flatMap(({ misses }) => misses.filter(({ kind }) => kind !== 'case').map((miss, turn) => ({ ...miss, turn })))
+    .filter(({ id }) => rows.get(id)?.reviewDay !== today)
     .sort((a, b) => Number(a.day === today) - Number(b.day === today) || a.turn - b.turn)
     .map(({ id }) => id);
+  if (missedIds.length === 0) return [];
   const otherIds = deck.cards
     .filter((card) => ideas.some(({ section }) => section.id === card.section))
     .flatMap(({ id }) => {

@@ -93,7 +93,7 @@ test('the three ideas with the most misses are practised, misses first, and gett
 });
 
 test('once a deadline’s steps are done, the weakest ideas are the first offer', async () => {
-  await learner.grade(link.card, 'review', 'again');
+  await learner.grade(link.card, 'recall', 'again');
   expect(await readOffers()).not.toContain('weakIdeas');
   await changeSetting('readyBy', learner.today() + 7);
   expect((await readOffers())[0]).toBe('weakIdeas');

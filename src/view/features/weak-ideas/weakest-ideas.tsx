@@ -19,7 +19,6 @@ export function WeakestIdeas({ collection, heading: Heading, isPrimary }: Weakes
   const ideas = listWeakestIdeas(collection);
   if (ideas.length === 0) return null;
   const link = getIdeasPracticeLink(collection, ideas, 'progress');
-  const missCount = ideas.flatMap(({ misses }) => misses).length;
   return (
     <section class={styles.ideas}>
       <Heading>{pluralise(ideas.length, 'Weak spot')}</Heading>
@@ -40,7 +39,7 @@ export function WeakestIdeas({ collection, heading: Heading, isPrimary }: Weakes
           {link.label} · {link.minutes} min
         </Button>
       ) : (
-        <p class="quiet">You can retry the {pluralise(missCount, 'case')} tomorrow.</p>
+        <p class="quiet">Practised today. Check again tomorrow.</p>
       )}
     </section>
   );

@@ -11,14 +11,14 @@ async function readButtonPath(): Promise<string | null | undefined> {
   return document.querySelector('[data-primary]')?.getAttribute('href');
 }
 
-test('an idea with a missed case only has a button while there’s a card or the case to practise', async () => {
+test('a weak spot only has a button while it has a miss that hasn’t been practised today', async () => {
   await resetLearner();
   await passCourse();
   const caseId = await learner.answerCase(() => false);
   const { section } = deck.cases.find(({ id }) => id === caseId)!;
   await learner.set('readyBy', learner.today());
   expect(await readButtonPath()).toBeUndefined();
-  screen.getByText(/case tomorrow/);
+  screen.getByText(/^Practised today/);
   expect(await readOffers()).not.toContain('weakIdeas');
 
   learner.wait(1);
@@ -27,7 +27,14 @@ test('an idea with a missed case only has a button while there’s a card or the
   expect(await readOffers()).toContain('weakIdeas');
 
   const card = deck.cards.find((candidate) => candidate.section === section)!;
+  // A miss outside a review can be practised at once, although a right answer can't clear it until tomorrow.
+  await learner.grade(card.id, 'recall', 'again');
+  expect(await readButtonPath()).toContain(`?pick=${card.id}&`);
   await learner.grade(card.id, 'review');
+  expect(await readButtonPath()).toBe(getCaseRetryPath(caseId));
+  await learner.answerCase();
+  expect(await readButtonPath()).toBeUndefined();
+  screen.getByText(/^Practised today/);
   learner.wait(1);
   expect(await readButtonPath()).toContain(`?pick=${card.id}&`);
 });

@@ -133,12 +133,12 @@ test('a weak spot has its concept and its reason, until it’s right on a later 
   services.advanceTime({ days: 1 });
   await appendGrade(services, 'ferry-needs-two', 'again');
   await appendGrade(services, 'ferry-needs-two', 'good');
+  services.advanceTime({ days: 1 });
   await renderProgress();
   const [spot, button] = withinSection('Weak spot').getAllByRole('link');
   expect(spot?.textContent).toMatch(/Crossing: missed a card more than once$/);
   expect(spot?.getAttribute('href')).toBe('/learn/9.1/two-harbours/');
   expect(button?.getAttribute('href')).toBe('/review/?pick=ferry-needs-two&ideas=two-harbours&from=progress');
-  services.advanceTime({ days: 1 });
   await appendGrade(services, 'ferry-needs-two');
   await waitFor(() => expect(screen.queryByText('Weak spot')).toBeNull());
 });
