@@ -3,7 +3,7 @@ import { formatCount, pluralise } from '#base/plural.ts';
 import type { ModuleSummary } from '#content/compiled.ts';
 import type { Concept } from '#content/reference/concept.ts';
 import { formatReviewSize, STUDY_MORE_LINK, describeTask } from '#view/features/day/task-labels.ts';
-import { buildStudyMoreReview } from '#study/planner/review.ts';
+import { type Review, buildStudyMoreReview } from '#study/planner/review.ts';
 import { type CardFilter, filterCards } from '#study/cards/card-filter.ts';
 import { serialiseCardFilter } from '#device/services/cards/card-filter-url.ts';
 import type { CardList, ListedCard } from '#study/cards/card-list.ts';
@@ -21,6 +21,8 @@ export interface StudyAction {
   readonly kind: 'review' | 'more' | 'section' | 'cram';
   readonly label: string;
   readonly path: string;
+  /** The IDs of the cards that it asks, if the label counts them. */
+  readonly cards?: readonly string[];
 }
 
 /**
@@ -35,11 +37,7 @@ export function getReviewAction(
   const query = serialiseCardFilter(filter);
   if (query !== '') {
     const plan = planReviewForFilter(list, filter, matches);
-    return createReviewAction(
-      plan.filter.isPartOfTodaysReview ? 'review' : 'more',
-      plan.entries.length,
-      `/review/${query}`,
-    );
+    return createReviewAction(plan.filter.isPartOfTodaysReview ? 'review' : 'more', plan.entries, `/review/${query}`);
   }
   // An empty filter matches every card, so offer the day's own review or "Study more".
   const review = findOpenReviewTask(list.collection);
@@ -47,16 +45,21 @@ export function getReviewAction(
     const { path } = describeTask(review, list.collection.studyRows);
     return { kind: 'review', label: `Review ${formatReviewSize(review)}`, path };
   }
-  return createReviewAction('more', buildStudyMoreReview(list.collection).entries.length, STUDY_MORE_LINK.path);
+  return createReviewAction('more', buildStudyMoreReview(list.collection).entries, STUDY_MORE_LINK.path);
 }
 
 /** On a day off, no button urges the learner to do the day's review, unless it has their own cards. */
 export const getActionVariant = ({ kind }: StudyAction, { collection }: CardList): 'go' | 'plain' =>
   kind === 'review' && !isReviewExpected(collection) ? 'plain' : 'go';
 
-function createReviewAction(kind: 'review' | 'more', count: number, path: string): StudyAction | undefined {
+function createReviewAction(
+  kind: 'review' | 'more',
+  entries: Review['entries'],
+  path: string,
+): StudyAction | undefined {
+  const count = entries.length;
   const label = `${kind === 'review' ? `Review ${count}` : `Study ${count} more`} ${pluralise(count, 'card')}`;
-  return count > 0 ? { kind, label, path } : undefined;
+  return count > 0 ? { kind, label, path, cards: entries.map(({ card }) => card) } : undefined;
 }
 
 /** Returns an action that crams the matching cards, or `undefined` if none match or all of them are suspended. */

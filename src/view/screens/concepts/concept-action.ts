@@ -10,8 +10,6 @@ import type { ConceptState } from './concept-model.ts';
 
 interface ConceptAction extends Omit<StudyAction, 'kind'> {
   readonly kind: StudyAction['kind'] | 'practice' | 'picked';
-  /** The IDs of the cards in a picked review. */
-  readonly cards?: readonly string[];
 }
 
 /**
@@ -36,16 +34,28 @@ export function getMainAction(state: ConceptState): ConceptAction | undefined {
   );
 }
 
-/** Says how many of the button's cards are due or, if none is, when the next one is. It's empty for any other button. */
+/**
+ * Says how many cards are due, and how many of them the button asks if that's fewer. If none is due, it says when the
+ * next one is. It's empty for a button that doesn't study cards.
+ */
 export function describeDueCards({ cards, collection }: ConceptState, action: ConceptAction | undefined): string {
   if (action?.kind === 'section' || action?.kind === 'practice') return '';
-  const dueDays = cards
-    .filter(({ card, status }) => status.kind === 'learning' && (action?.cards?.includes(card.id) ?? true))
-    .flatMap(({ row }) => (row && findCardReturnDay(collection, row)) ?? []);
-  const dueCount = dueDays.filter((day) => day <= collection.today).length;
-  if (dueCount > 0) return `${formatCount(dueCount, 'card')} ${dueCount === 1 ? 'is' : 'are'} due.`;
-  if (dueDays.length === 0) return '';
-  return `The next card is due ${describeDue(Math.min(...dueDays), collection.today)}.`;
+  const isAsked = (id: string): boolean => action?.cards?.includes(id) ?? true;
+  const returns = cards
+    .filter(({ card, status }) => status.kind === 'learning' && (action?.kind !== 'picked' || isAsked(card.id)))
+    .flatMap(({ card, row }) => {
+      const day = row && findCardReturnDay(collection, row);
+      return typeof day === 'number' ? { id: card.id, day } : [];
+    });
+  const due = returns.filter(({ day }) => day <= collection.today);
+  const askedCount = due.filter(({ id }) => isAsked(id)).length;
+  if (askedCount < due.length) {
+    const review = action?.kind === 'review' ? 'today’s review' : 'this review';
+    return `${askedCount} of the ${formatCount(due.length, 'due card')} ${askedCount === 1 ? 'is' : 'are'} in ${review}.`;
+  }
+  if (due.length > 0) return `${formatCount(due.length, 'card')} ${due.length === 1 ? 'is' : 'are'} due.`;
+  if (returns.length === 0) return '';
+  return `The next card is due ${describeDue(Math.min(...returns.map(({ day }) => day)), collection.today)}.`;
 }
 
 /** Asks the cards that can count today or, failing that, starts the unseen ones. Cramming counts for nothing. */
