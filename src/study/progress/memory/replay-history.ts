@@ -25,8 +25,8 @@ export function replayCardHistory(
     const previousRow = row;
     row = applyEventToRow('card', cardId, previousRow, event, model);
     const grade = getEventGrade(event);
-    // A grade for an earlier major revision leaves the row as it is.
-    if (grade && row !== previousRow && row.memory && row.lastDay !== null) {
+    // A grade for an earlier major revision leaves the memory as it is.
+    if (grade && row.memory && row.memory !== previousRow?.memory && row.lastDay !== null) {
       history.push({ day: row.lastDay, grade, stability: row.memory.stability });
     }
   }
