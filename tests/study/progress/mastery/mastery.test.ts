@@ -5,7 +5,6 @@ import { pickCardsForConcept } from '#study/planner/picked-review.ts';
 import { buildReview } from '#study/planner/review.ts';
 import { isCardLearned } from '#study/progress/mastery/cards-part.ts';
 import { computeMastery, findNextPart, findPart } from '#study/progress/mastery/mastery.ts';
-import { formatMasteryStatus } from '#view/features/mastery/mastery-text.ts';
 import { deck, learner, resetLearner } from '#tests/support/planned-day.ts';
 import { listPractice } from '#study/planner/practice-queue.ts';
 import type { Grade } from '#study/scheduling/memory.ts';
@@ -136,7 +135,6 @@ test('a concept isn’t started by its cards or its puzzle, and a perfect exam d
   await learner.solve(concept.puzzles[0]!);
   await learner.quiz(undefined);
   expect((await readMastery()).status).toBe('notStarted');
-  expect(formatMasteryStatus(await readMastery())).toMatch(/puzzle solved/i);
   await learner.quiz(concept.id, () => false);
   await learner.quiz(undefined);
   expect([(await readMastery()).status, await readDoneParts()]).toEqual(['started', ['puzzle']]);

@@ -98,7 +98,7 @@ const exportCases: Readonly<Record<string, ExportCase>> = {
       await typeInto(/what-if-fog/, 'We wait.');
     },
     button: 'Export as Markdown',
-    success: /Review exported/,
+    success: /Design review exported/,
   },
   'the sync code': {
     file: 'quorum-sync-code.txt',
