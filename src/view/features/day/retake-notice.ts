@@ -9,6 +9,6 @@ import { isRetakeUrgent } from '#study/planner/retake.ts';
 export function describeRetake(module: ModuleSummary, { plan, rows }: DayOverview): string {
   if (isRetakeUrgent(module, plan.deadline)) return 'You can retake it now to meet your deadline.';
   return module.sections.every(({ id }) => rows.known.has(id))
-    ? 'It returns to your plan within two study days.'
-    : 'It returns to your plan once you’ve done its sections.';
+    ? 'The check returns to your plan within two study days.'
+    : 'The check returns to your plan once you’ve done its sections.';
 }

@@ -310,7 +310,7 @@ test.each([
   [
     'a failed check',
     buildCheckEvents(false),
-    /^Check 9.1\sNot passed · 3 of 10\. It returns to your plan .*\.\s\(done\)/,
+    /^Check 9.1\sNot passed · 3 of 10\. The check returns to your plan .*\.\s\(done\)/,
     'false',
   ],
 ])('the finished task keeps the name of %s, and only a success is ticked', async (_what, events, name, isTicked) => {

@@ -303,7 +303,7 @@ test('failing lists a skipped section with a missed question, which stays skippe
   await appendTestEvents(services, { kind: 'sectionMarked', section: 'two-harbours', module: '9.1', isKnown: true });
   await renderCheck();
   await completeCheck(5);
-  await screen.findByText(/^It returns to your plan/);
+  await screen.findByText(/^The check returns to your plan/);
   const sectionLink = screen.getByRole('link', { name: /^Two harbours/ });
   expect([sectionLink.getAttribute('href'), sectionLink.closest('details')?.open]).toEqual([
     '/learn/9.1/two-harbours/',
