@@ -15,7 +15,8 @@ export const listCachedOptionalFiles = (page: Page): Promise<readonly string[]> 
 /** Waits until the installed app has downloaded its optional files too. */
 export async function waitForOptionalFiles(page: Page): Promise<void> {
   await open(page, 'you/settings/');
-  await expect(page.getByText('Ready for offline use', { exact: true })).toBeVisible();
+  // The last release has the longer wording.
+  await expect(page.getByText(/^Ready for offline use$|This device is ready for offline use/)).toBeVisible();
 }
 
 /** Opens a deeper section and the design tool. Each needs both optional content and optional code. */
