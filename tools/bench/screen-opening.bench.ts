@@ -17,7 +17,7 @@ export const benchScreenOpening: Benchmark = (bench) =>
     review: follow('a review', '', REVIEW_LINK, '[role=group][aria-label=Card]'),
     lesson: follow('a lesson', 'learn/5.2/', 'a[href$="what-counts-as-committed/"]', LESSON_STEP),
     cards: follow('Cards', 'practise/', 'a[href$="/cards/"]', { selector: 'main a[href$="?all"]', text: 'filter ' }),
-    concept: follow('a concept', 'concepts/', 'a[href$="/partial-failure/"]', 'ul[aria-label=Parts]'),
+    concept: follow('a concept', 'concepts/', 'a[href$="/partial-failure/"]', 'ul[aria-label=Mastery]'),
     prompt: follow('a prompt', 'concepts/partial-failure/', 'a[href$="/explain/"]', 'main textarea'),
     case: openCase,
     puzzle: follow('a puzzle', 'puzzles/', 'a[href$="/new-then-old/"]', '[data-timeline]'),
