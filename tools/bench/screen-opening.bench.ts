@@ -58,7 +58,7 @@ async function openTodayWithDeadline({ page, open, tap }: Visitor): Promise<void
 /** A learner's first case starts from the cases' page, which explains the rules. */
 async function openCase({ open, tap }: Visitor): Promise<void> {
   const startButton = 'main [data-foot] button:not([aria-disabled=true])';
-  await open('questions/');
-  await tap('the cases’ page', 'a[href$="cases/#start"]', startButton);
+  await open('practise/');
+  await tap('the cases’ page', 'a[href$="/cases/"]', startButton);
   await tap('a case', startButton, '[data-case=read]');
 }
